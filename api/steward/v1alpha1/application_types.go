@@ -21,8 +21,8 @@ import (
 // +kubebuilder:printcolumn:name="New-Pods",type=integer,JSONPath=`.status.revision.newPods`
 // +kubebuilder:printcolumn:name="Old-Pods",type=integer,JSONPath=`.status.revision.oldPods`
 // +kubebuilder:printcolumn:name="URL",type=string,JSONPath=`.status.url`
-// +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of Services: use at most 40 lower case letters, digits and '-', beginning with a letter"
-// +kubebuilder:validation:XValidation:rule="!has(self.spec.jobs) || self.spec.jobs.all(j, size(self.metadata.name) + size(j.name) < 52)",message="a CronJob is named <application>-<job>, with at most 52 characters: shorten the name of the job"
+// +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name is used in the names of Services, so it must begin with a letter, end with a letter or digit, and contain at most 40 lower case letters, digits and '-'"
+// +kubebuilder:validation:XValidation:rule="!has(self.spec.jobs) || self.spec.jobs.all(j, size(self.metadata.name) + size(j.name) < 52)",message="the name of a job is too long. Its CronJob is named <application>-<job>, which must not exceed 52 characters. Shorten the job's name"
 type Application struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -62,15 +62,15 @@ const (
 
 // ApplicationSpec is the desired state of an Application.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.workload) || !(has(self.scaling) || has(self.route) || has(self.observability))",message="scaling, route and observability need workload: add it, or remove them"
-// +kubebuilder:validation:XValidation:rule="!has(self.onCall) || has(self.workload) || has(self.database) && !has(self.database.secretRef) || has(self.cache) && !has(self.cache.secretRef) || has(self.queue) && !has(self.queue.secretRef)",message="onCall has nothing to watch: add workload, database, cache or queue"
-// +kubebuilder:validation:XValidation:rule="has(self.workload) || !(has(self.migration) || has(self.workers) || has(self.jobs) || has(self.volume))",message="migration, workers, jobs and volume need workload: add it, or remove them"
-// +kubebuilder:validation:XValidation:rule="!has(self.volume) || has(self.volume.shared) && self.volume.shared || !has(self.scaling) && (!has(self.workload) || !has(self.workload.replicas) || self.workload.replicas <= 1)",message="a workload with a volume has one pod: remove scaling and workload.replicas, set volume.shared for a new volume, or keep the files in a bucket"
+// +kubebuilder:validation:XValidation:rule="has(self.workload) || !(has(self.scaling) || has(self.route) || has(self.observability))",message="scaling, route and observability require a workload. Add workload, or remove these fields"
+// +kubebuilder:validation:XValidation:rule="!has(self.onCall) || has(self.workload) || has(self.database) && !has(self.database.secretRef) || has(self.cache) && !has(self.cache.secretRef) || has(self.queue) && !has(self.queue.secretRef)",message="onCall requires something to monitor. Add a workload, or a database, cache or queue without secretRef"
+// +kubebuilder:validation:XValidation:rule="has(self.workload) || !(has(self.migration) || has(self.workers) || has(self.jobs) || has(self.volume))",message="migration, workers, jobs and volume require a workload. Add workload, or remove these fields"
+// +kubebuilder:validation:XValidation:rule="!has(self.volume) || has(self.volume.shared) && self.volume.shared || !has(self.scaling) && (!has(self.workload) || !has(self.workload.replicas) || self.workload.replicas <= 1)",message="a workload can run only one pod if its volume is not shared. Remove scaling and workload.replicas. To run several pods, set volume.shared for a new volume, or store the files in object storage"
 // +kubebuilder:validation:XValidation:rule="!has(self.workers) || !has(self.jobs) || self.workers.all(w, self.jobs.all(j, j.name != w.name))",message="a worker and a job have the same name: rename one"
-// +kubebuilder:validation:XValidation:rule="!has(self.route) || !has(self.workload) || has(self.workload.ports) && size(self.workload.ports) > 0 || has(self.workload.sidecars) && self.workload.sidecars.exists(s, has(s.ports) && size(s.ports) > 0)",message="route leads to the first port of the workload: add workload.ports"
-// +kubebuilder:validation:XValidation:rule="!has(self.observability) || !has(self.observability.metrics) || !has(self.observability.metrics.port) || !has(self.workload) || [string(self.observability.metrics.port)].all(port, has(self.workload.ports) && self.workload.ports.exists(p, port in [p.name, string(p.containerPort)]) || has(self.workload.sidecars) && self.workload.sidecars.exists(s, has(s.ports) && s.ports.exists(p, port in [p.name, string(p.containerPort)])))",message="observability.metrics.port is the name or number of a port: choose one of workload.ports, or add it there"
-// +kubebuilder:validation:XValidation:rule="self.tier != 'critical' || !has(self.database) || !has(self.database.highAvailability) || self.database.highAvailability",message="tier critical has a highly available database: remove database.highAvailability, or choose another tier"
-// +kubebuilder:validation:XValidation:rule="self.tier != 'critical' || !has(self.database) || !has(self.database.backup) || !has(self.database.backup.enabled) || self.database.backup.enabled",message="tier critical has backups: remove database.backup.enabled, or choose another tier"
+// +kubebuilder:validation:XValidation:rule="!has(self.route) || !has(self.workload) || has(self.workload.ports) && size(self.workload.ports) > 0 || has(self.workload.sidecars) && self.workload.sidecars.exists(s, has(s.ports) && size(s.ports) > 0)",message="route requires a port, because requests are sent to the first port of the workload. Add workload.ports"
+// +kubebuilder:validation:XValidation:rule="!has(self.observability) || !has(self.observability.metrics) || !has(self.observability.metrics.port) || !has(self.workload) || [string(self.observability.metrics.port)].all(port, has(self.workload.ports) && self.workload.ports.exists(p, port in [p.name, string(p.containerPort)]) || has(self.workload.sidecars) && self.workload.sidecars.exists(s, has(s.ports) && s.ports.exists(p, port in [p.name, string(p.containerPort)])))",message="observability.metrics.port must be the name or number of a port of the workload or its sidecars. Choose one of these ports, or add the port to workload.ports"
+// +kubebuilder:validation:XValidation:rule="self.tier != 'critical' || !has(self.database) || !has(self.database.highAvailability) || self.database.highAvailability",message="the critical tier requires a highly available database. Remove database.highAvailability, or choose another tier"
+// +kubebuilder:validation:XValidation:rule="self.tier != 'critical' || !has(self.database) || !has(self.database.backup) || !has(self.database.backup.enabled) || self.database.backup.enabled",message="the critical tier requires database backups. Remove database.backup.enabled, or choose another tier"
 type ApplicationSpec struct {
 	// team is the name of the team that the Application belongs to. It appears in the labels of objects and alerts, and
 	// in the APP_TEAM variable. Changing it does not restart the pods.
@@ -182,7 +182,7 @@ func items[T any](list *[]T) []T {
 
 // Scaling configures a HorizontalPodAutoscaler that adjusts the number of pods to the load.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.minReplicas) || self.minReplicas <= self.maxReplicas",message="minReplicas is larger than maxReplicas"
+// +kubebuilder:validation:XValidation:rule="!has(self.minReplicas) || self.minReplicas <= self.maxReplicas",message="minReplicas must not be greater than maxReplicas"
 type Scaling struct {
 	// minReplicas is the minimum number of pods. Defaults to 1.
 	// +optional
@@ -326,7 +326,7 @@ type Observability struct {
 
 // Metrics configures where Prometheus scrapes the metrics of an Application, and which metrics describe its requests.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.statusLabel) || has(self.requestCounter)",message="statusLabel is a label of requestCounter: set that, too"
+// +kubebuilder:validation:XValidation:rule="!has(self.statusLabel) || has(self.requestCounter)",message="statusLabel requires requestCounter, because it names a label of that metric. Set requestCounter too"
 type Metrics struct {
 	// enabled turns on scraping for the workload and for each worker that has a port named metrics. It also turns on
 	// the alerts about the workload's requests. Alerts about pods and data services do not depend on it. Defaults to
@@ -377,13 +377,13 @@ type Objectives struct {
 	// +kubebuilder:validation:MaxLength=6
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:Type=""
-	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 95 && self <= 99 : self.matches('^9[5-9]([.][0-9]{1,3})?$') && double(self) <= 99.99",message="availability is a percentage from 95 to 99.99, such as 99 or \"99.9\""
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 95 && self <= 99 : self.matches('^9[5-9]([.][0-9]{1,3})?$') && double(self) <= 99.99",message="availability must be a percentage from 95 to 99.99, such as 99 or \"99.9\""
 	Availability string `json:"availability,omitempty"`
 	// latencyP99 is the time within which 99% of the requests should complete, such as 300ms. If it is not set, there
 	// is no latency alert.
 	// +optional
 	// +kubebuilder:validation:MaxLength=16
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9]{1,5}([.][0-9]{1,3})?(ms|s)$') && duration(self) > duration('0s')",message="latencyP99 is a time such as 300ms or 1.5s"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9]{1,5}([.][0-9]{1,3})?(ms|s)$') && duration(self) > duration('0s')",message="latencyP99 must be a duration such as 300ms or 1.5s"
 	LatencyP99 string `json:"latencyP99,omitempty"`
 }
 

@@ -29,8 +29,8 @@ type SecretRef struct {
 
 // Database configures a PostgreSQL database that CloudNativePG runs, or refers to an existing database.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.version) || has(self.size) || has(self.storage) || has(self.highAvailability) || has(self.backup) || has(self.deletionPolicy) || has(self.extensions) || has(self.restore) || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections) || has(self.additionalDatabases))",message="secretRef is a database of your own, which the operator does not manage: remove the other fields"
-// +kubebuilder:validation:XValidation:rule="has(self.secretRef) || has(oldSelf.secretRef) || quantity(has(self.storage) ? self.storage : '10Gi').compareTo(quantity(has(oldSelf.storage) ? oldSelf.storage : '10Gi')) >= 0",message="storage cannot shrink: keep its size, or move the data into a new database"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.version) || has(self.size) || has(self.storage) || has(self.highAvailability) || has(self.backup) || has(self.deletionPolicy) || has(self.extensions) || has(self.restore) || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections) || has(self.additionalDatabases))",message="secretRef selects an existing database that the operator does not manage, so the other database settings do not apply. Remove them"
+// +kubebuilder:validation:XValidation:rule="has(self.secretRef) || has(oldSelf.secretRef) || quantity(has(self.storage) ? self.storage : '10Gi').compareTo(quantity(has(oldSelf.storage) ? oldSelf.storage : '10Gi')) >= 0",message="storage cannot shrink. Keep the current size, or move the data into a new database"
 type Database struct {
 	// type is the database engine. Only postgres is supported.
 	// +optional
@@ -49,14 +49,14 @@ type Database struct {
 	// +optional
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:Type=""
-	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 10 && self <= 99 : self.matches('^[1-9][0-9]$')",message="version is the major version alone, such as 16 for PostgreSQL 16.4"
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 10 && self <= 99 : self.matches('^[1-9][0-9]$')",message="version must be only the major version, such as 16 for PostgreSQL 16.4"
 	// +kubebuilder:validation:MaxLength=8
 	Version string `json:"version,omitempty"`
 	// locale determines how text is sorted, and which letters have an upper and a lower case. It only applies when an
 	// empty database is created, and must be available in the PostgreSQL image. Defaults to C.UTF-8.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule="self.matches('^(C|POSIX|[A-Za-z]+(_[A-Z]+)?[.](UTF-8|utf8)(@[a-z]+)?)$')",message="locale is C, or a locale with the encoding UTF-8, such as en_US.UTF-8"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^(C|POSIX|[A-Za-z]+(_[A-Z]+)?[.](UTF-8|utf8)(@[a-z]+)?)$')",message="locale must be C, POSIX or a UTF-8 locale, such as en_US.UTF-8"
 	Locale string `json:"locale,omitempty"`
 	// size selects the CPU and memory of each database instance: small (250m, 512Mi), medium (1, 2Gi), large (4, 8Gi)
 	// or xlarge (8, 16Gi). Changing it restarts the database. Defaults to small.
@@ -65,7 +65,7 @@ type Database struct {
 	// storage is the disk size of each database instance. It can be increased, but not decreased. Defaults to 10Gi.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi, and at least 100Mi"
+	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage must be a size of at least 100Mi, such as 20Gi"
 	Storage string `json:"storage,omitempty"`
 	// maxConnections is the number of connections that each database instance accepts. Changing it restarts the
 	// database. Defaults to 100.
@@ -136,7 +136,7 @@ type Extension string
 
 // Restore selects the database backup to restore, and the point at which the restore ends.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.backup) || !has(self.time)",message="backup and time each say where the restore ends: remove one"
+// +kubebuilder:validation:XValidation:rule="!has(self.backup) || !has(self.time)",message="backup and time cannot both be set, because each selects the point to restore to. Remove one of them"
 type Restore struct {
 	// archive is the folder in the backup store to restore from, as shown in status.database.archive of the original
 	// Application, such as payments.shop-db-20261203t091200-17.
@@ -147,7 +147,7 @@ type Restore struct {
 	// archived changes are restored.
 	// +optional
 	// +kubebuilder:validation:MaxLength=40
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$') && timestamp(self) > timestamp('2000-01-01T00:00:00Z')",message="time has a date, a time and a zone, such as \"2026-12-20T10:00:00Z\""
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$') && timestamp(self) > timestamp('2000-01-01T00:00:00Z')",message="time must include a date, a time and a time zone, such as \"2026-12-20T10:00:00Z\""
 	Time string `json:"time,omitempty"`
 	// backup is the ID of a full backup, such as 20261220T100000, as printed by kubectl terdut backup. The database is
 	// restored to its state at the end of that backup. Unlike a restore to a time, this works even if the archive
@@ -163,14 +163,14 @@ type Restore struct {
 type Volume struct {
 	// storage is the size of the volume. It can be increased if the storage class allows volume expansion.
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi, and at least 100Mi"
+	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage must be a size of at least 100Mi, such as 20Gi"
 	Storage string `json:"storage"`
 	// paths maps directories on the volume to their mount paths, such as {uploads: /app/uploads}. You can change a
 	// mount path without losing files. The key is the name of the directory, so renaming a key mounts a different
 	// directory.
 	// +kubebuilder:validation:MinProperties=1
 	// +kubebuilder:validation:MaxProperties=16
-	// +kubebuilder:validation:XValidation:rule="self.all(k, k.matches('^[A-Za-z0-9][-A-Za-z0-9_.]{0,62}$') && self[k].startsWith('/') && self.exists_one(l, self[l] == self[k]))",message="each key is a name, and each value another absolute path, as in media: /app/media"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, k.matches('^[A-Za-z0-9][-A-Za-z0-9_.]{0,62}$') && self[k].startsWith('/') && self.exists_one(l, self[l] == self[k]))",message="each key must be a directory name, and each value a unique absolute mount path, as in media: /app/media"
 	Paths map[string]MountPath `json:"paths"`
 	// shared creates the PersistentVolumeClaim with the access mode ReadWriteMany, so that the workload can run several
 	// pods on any nodes. The storage class must support this mode. An existing claim cannot become shared. Defaults to
@@ -215,8 +215,8 @@ type Backup struct {
 
 // Cache configures a Valkey cache that the operator runs, or refers to an existing cache.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.size) || has(self.evictionPolicy) || has(self.storage) || has(self.highAvailability) || has(self.deletionPolicy))",message="secretRef is a cache of your own, which the operator does not manage: remove the other fields"
-// +kubebuilder:validation:XValidation:rule="!has(self.storage) && !has(oldSelf.storage) || (has(self.highAvailability) && self.highAvailability ? has(oldSelf.highAvailability) && oldSelf.highAvailability && has(self.storage) == has(oldSelf.storage) : !has(oldSelf.highAvailability) || !oldSelf.highAvailability)",message="stored keys do not move into or out of a highly available cache: let the jobs finish, remove the block, and apply the new one after that"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.size) || has(self.evictionPolicy) || has(self.storage) || has(self.highAvailability) || has(self.deletionPolicy))",message="secretRef selects an existing cache that the operator does not manage, so the other cache settings do not apply. Remove them"
+// +kubebuilder:validation:XValidation:rule="!has(self.storage) && !has(oldSelf.storage) || (has(self.highAvailability) && self.highAvailability ? has(oldSelf.highAvailability) && oldSelf.highAvailability && has(self.storage) == has(oldSelf.storage) : !has(oldSelf.highAvailability) || !oldSelf.highAvailability)",message="stored keys cannot be moved into or out of a highly available cache. You cannot change highAvailability on a cache with storage, or add or remove storage on a highly available cache. Let any queued jobs finish, apply the manifest without the cache block, and then add the new block"
 type Cache struct {
 	// type is the protocol of the cache. Only redis is supported.
 	// +optional
@@ -242,7 +242,7 @@ type Cache struct {
 	// highly available cache, or remove storage from one.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi, and at least 100Mi"
+	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage must be a size of at least 100Mi, such as 20Gi"
 	Storage string `json:"storage,omitempty"`
 	// highAvailability runs three cache instances and three Sentinels as a RedisFailover, which requires the Redis
 	// operator. Changing it starts an empty cache, and is rejected if the cache has storage. Defaults to false in every
@@ -258,7 +258,7 @@ type Cache struct {
 
 // Queue configures a RabbitMQ broker that the RabbitMQ cluster operator runs, or refers to an existing broker.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.size) || has(self.highAvailability) || has(self.deletionPolicy))",message="secretRef is a queue of your own, which the operator does not manage: remove the other fields"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !(has(self.size) || has(self.highAvailability) || has(self.deletionPolicy))",message="secretRef selects an existing queue that the operator does not manage, so the other queue settings do not apply. Remove them"
 type Queue struct {
 	// type is the message broker. Only rabbitmq is supported.
 	// +optional

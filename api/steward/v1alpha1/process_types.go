@@ -36,19 +36,19 @@ type Process struct {
 	// resources sets the requests and limits of this process. If it is set, it completely replaces the workload's
 	// resources.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="!has(self.limits) || !('memory' in self.limits) || [type(self.limits['memory']) == int ? double(self.limits['memory']) : quantity(self.limits['memory']).asApproximateFloat()].all(n, n == 0.0 || n >= 1e6)",message="limits.memory is a size such as 512Mi: 512m is half a byte, and a number without a unit counts bytes"
+	// +kubebuilder:validation:XValidation:rule="!has(self.limits) || !('memory' in self.limits) || [type(self.limits['memory']) == int ? double(self.limits['memory']) : quantity(self.limits['memory']).asApproximateFloat()].all(n, n == 0.0 || n >= 1e6)",message="limits.memory must be a size such as 512Mi. Check the unit: 512m means about half a byte, and a number without a unit means bytes"
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 	// podLabels are added to the pod labels inherited from the workload. A label with the same key overrides the
 	// inherited one.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
-	// +kubebuilder:validation:XValidation:rule="!('app.kubernetes.io/name' in self || 'app.kubernetes.io/instance' in self || 'app.kubernetes.io/managed-by' in self || 'platform.steward.sh/application' in self || 'platform.steward.sh/process-of' in self || 'platform.steward.sh/volume' in self)",message="the operator sets this label of a process: use another key"
+	// +kubebuilder:validation:XValidation:rule="!('app.kubernetes.io/name' in self || 'app.kubernetes.io/instance' in self || 'app.kubernetes.io/managed-by' in self || 'platform.steward.sh/application' in self || 'platform.steward.sh/process-of' in self || 'platform.steward.sh/volume' in self)",message="podLabels contains a key that is reserved for the operator. Do not set name, instance or managed-by under app.kubernetes.io/, or application, process-of or volume under platform.steward.sh/"
 	PodLabels map[string]string `json:"podLabels,omitempty"`
 	// podAnnotations are added to the pod annotations inherited from the workload. An annotation with the same key
 	// overrides the inherited one.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
-	// +kubebuilder:validation:XValidation:rule="!('platform.steward.sh/defaults' in self || 'platform.steward.sh/secrets-hash' in self || 'platform.steward.sh/files-hash' in self)",message="the operator sets this annotation of a process: use another key"
+	// +kubebuilder:validation:XValidation:rule="!('platform.steward.sh/defaults' in self || 'platform.steward.sh/secrets-hash' in self || 'platform.steward.sh/files-hash' in self)",message="podAnnotations contains a key that is reserved for the operator. Do not set defaults, secrets-hash or files-hash under platform.steward.sh/"
 	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
 	// sidecars are additional containers in the pods of this process. The workload's sidecars are not inherited.
 	// +optional
@@ -87,24 +87,24 @@ type Process struct {
 //
 // +kubebuilder:validation:MaxLength=22
 // +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-// +kubebuilder:validation:XValidation:rule="!(self in ['db', 'db-r', 'db-ro', 'db-rw', 'cache', 'queue', 'queue-nodes', 'files', 'data', 'migration'])",message="the operator uses this name for another part of the Application: choose another"
+// +kubebuilder:validation:XValidation:rule="!(self in ['db', 'db-r', 'db-ro', 'db-rw', 'cache', 'queue', 'queue-nodes', 'files', 'data', 'migration'])",message="this name is reserved for another part of the Application. Choose a different name"
 type ProcessName string
 
 // Timeout is a duration such as 30m or 1h30m.
 //
 // +kubebuilder:validation:MaxLength=20
-// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self) > duration('0s')",message="timeout is a time such as 30m or 2h"
+// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self) > duration('0s')",message="timeout must be a duration such as 30m or 2h"
 type Timeout string
 
 // Schedule is a cron schedule with five fields, or one of @hourly, @daily, @weekly, @monthly and @yearly.
 //
 // +kubebuilder:validation:MaxLength=64
-// +kubebuilder:validation:XValidation:rule="self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,? +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,? +(([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,? +(([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,? +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="schedule is minute (0-59), hour (0-23), day, month and weekday, such as \"30 2 * * *\" for every day at 02:30, or @daily"
+// +kubebuilder:validation:XValidation:rule="self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,? +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,? +(([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/0*[1-9][0-9]*)?,? +(([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec)(-(0?[1-9]|1[0-2]|jan|feb|ma[ry]|apr|ju[nl]|aug|sep|oct|nov|dec))?)(/0*[1-9][0-9]*)?,? +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="schedule must be a cron expression with the fields minute (0-59), hour (0-23), day, month and weekday, such as \"30 2 * * *\" for every day at 02:30, or a macro like @daily"
 type Schedule = string
 
 // Migration is a command that prepares the database for a new image.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.command) || has(self.args) || has(self.image) || has(self.env)",message="the migration would start the workload itself: set command or args"
+// +kubebuilder:validation:XValidation:rule="has(self.command) || has(self.args) || has(self.image) || has(self.env)",message="the migration would run the same program as the workload. Set command or args"
 type Migration struct {
 	// Process contains the container settings that differ from the workload.
 	Process `json:",inline"`
@@ -115,7 +115,7 @@ type Migration struct {
 
 // Worker is a long-running process that runs as its own Deployment, in addition to the workload.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.ports) && size(self.ports) > 0 || has(self.sidecars) && self.sidecars.exists(s, has(s.ports) && size(s.ports) > 0) || !has(self.path) && (!has(self.healthCheck) || has(self.healthCheck.port) || has(self.healthCheck.command))",message="path and healthCheck lead to the first port of the worker: add ports"
+// +kubebuilder:validation:XValidation:rule="has(self.ports) && size(self.ports) > 0 || has(self.sidecars) && self.sidecars.exists(s, has(s.ports) && size(s.ports) > 0) || !has(self.path) && (!has(self.healthCheck) || has(self.healthCheck.port) || has(self.healthCheck.command))",message="path and healthCheck use the first port of the worker, but the worker has no ports. Add ports"
 type Worker struct {
 	// name is the name of the worker, such as mail. Its Deployment is named <application>-<name>.
 	Name ProcessName `json:"name"`

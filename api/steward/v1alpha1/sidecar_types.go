@@ -77,7 +77,7 @@ type Sidecar struct {
 
 // Variable is an environment variable of a sidecar.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.valueFrom)",message="a variable has value or valueFrom: remove one"
+// +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.valueFrom)",message="a variable cannot have both value and valueFrom. Remove one of them"
 type Variable struct {
 	// name is the name of the variable, such as LOG_LEVEL.
 	// +kubebuilder:validation:MaxLength=253

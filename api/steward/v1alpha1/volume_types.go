@@ -32,7 +32,7 @@ type VolumeRestore struct {
 	// the latest snapshot is restored.
 	// +optional
 	// +kubebuilder:validation:MaxLength=40
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$') && timestamp(self) > timestamp('2000-01-01T00:00:00Z')",message="time has a date, a time and a zone, such as \"2026-12-20T10:00:00Z\""
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$') && timestamp(self) > timestamp('2000-01-01T00:00:00Z')",message="time must include a date, a time and a time zone, such as \"2026-12-20T10:00:00Z\""
 	Time string `json:"time,omitempty"`
 }
 

@@ -10,7 +10,7 @@ type Workload struct {
 	// if there is one.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="!self.matches('[ \\t\\n]')",message="image is a name such as ghcr.io/org/app:v1.0.0, without spaces"
+	// +kubebuilder:validation:XValidation:rule="!self.matches('[ \\t\\n]')",message="image must be an image reference such as ghcr.io/org/app:v1.0.0, without spaces"
 	Image string `json:"image"`
 	// replicas is the desired number of pods. If spec.scaling is set, it is only the initial count. Defaults to 3 in
 	// the critical tier, 2 in the standard tier and 1 in the development tier. A workload with a volume that is not
@@ -52,7 +52,7 @@ type Workload struct {
 	// resources sets the requests and limits of the container. The CPU request defaults to 100m. The memory request
 	// defaults to the memory limit, or to 128Mi if there is no limit.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="!has(self.limits) || !('memory' in self.limits) || [type(self.limits['memory']) == int ? double(self.limits['memory']) : quantity(self.limits['memory']).asApproximateFloat()].all(n, n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0) == self.limits['memory']",optionalOldSelf=true,message="limits.memory is a size such as 512Mi: 512m is half a byte, and a number without a unit counts bytes"
+	// +kubebuilder:validation:XValidation:rule="!has(self.limits) || !('memory' in self.limits) || [type(self.limits['memory']) == int ? double(self.limits['memory']) : quantity(self.limits['memory']).asApproximateFloat()].all(n, n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0) == self.limits['memory']",optionalOldSelf=true,message="limits.memory must be a size such as 512Mi. Check the unit: 512m means about half a byte, and a number without a unit means bytes"
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 	// imagePullSecrets lists the Secrets that are used to pull images from a private registry. Defaults to the pull
 	// secrets of the namespace's default ServiceAccount.
@@ -124,23 +124,23 @@ type Workload struct {
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
-	// +kubebuilder:validation:XValidation:rule="self.all(k, self.exists_one(l, l.name.lowerAscii() == k.name.lowerAscii()))",message="two names differ only in case: rename one"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, self.exists_one(l, l.name.lowerAscii() == k.name.lowerAscii()))",message="two variable names differ only in upper and lower case. Rename one of them"
 	Generate []GeneratedKey `json:"generate,omitempty"`
 	// secretFiles maps paths to the names of Secrets. Each Secret is mounted into the container as a directory. The
 	// pods restart when one of these Secrets changes.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=16
-	// +kubebuilder:validation:XValidation:rule="self.all(path, path.startsWith('/'))",message="the key is an absolute path, and the value names a Secret, as in /etc/tls: shop-tls"
+	// +kubebuilder:validation:XValidation:rule="self.all(path, path.startsWith('/'))",message="each key must be an absolute path, and each value the name of a Secret, as in /etc/tls: shop-tls"
 	SecretFiles map[string]string `json:"secretFiles,omitempty"`
 	// podLabels are additional labels for the pods. Changing them restarts the pods.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
-	// +kubebuilder:validation:XValidation:rule="self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by']) && !k.startsWith('platform.steward.sh/'))",message="the labels app.kubernetes.io/name, instance, managed-by and platform.steward.sh/* are set by the operator: use other keys"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by']) && !k.startsWith('platform.steward.sh/'))",message="the labels app.kubernetes.io/name, app.kubernetes.io/instance, app.kubernetes.io/managed-by and platform.steward.sh/* are reserved for the operator. Use other keys"
 	PodLabels map[string]string `json:"podLabels,omitempty"`
 	// podAnnotations are additional annotations for the pods. Changing them restarts the pods.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
-	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('platform.steward.sh/'))",message="the operator sets platform.steward.sh/*: use other keys"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('platform.steward.sh/'))",message="annotations with the prefix platform.steward.sh/ are reserved for the operator. Use other keys"
 	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
 	// nodeSelector lists the labels that a node must have to run the pods. It does not apply to the database, cache or
 	// queue.
@@ -163,7 +163,7 @@ type Workload struct {
 	// Changing them does not restart the pods.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
-	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('terdut.ryuvia.com/'))",message="the operator sets terdut.ryuvia.com/*: use other keys"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('terdut.ryuvia.com/'))",message="annotations with the prefix terdut.ryuvia.com/ are reserved for the operator. Use other keys"
 	ServiceAccountAnnotations map[string]string `json:"serviceAccountAnnotations,omitempty"`
 }
 
@@ -198,7 +198,7 @@ type Port struct {
 	// name is the name of the port, such as http.
 	// +kubebuilder:validation:MaxLength=15
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	// +kubebuilder:validation:XValidation:rule="self.matches('[a-z]') && !self.contains('--') || oldSelf.hasValue()",optionalOldSelf=true,message="the name of a port has a letter and no '--': use a name such as http"
+	// +kubebuilder:validation:XValidation:rule="self.matches('[a-z]') && !self.contains('--') || oldSelf.hasValue()",optionalOldSelf=true,message="a port name must contain a letter and must not contain '--'. Use a name such as http"
 	Name string `json:"name"`
 	// containerPort is the port number, such as 8080.
 	// +kubebuilder:validation:Minimum=1
@@ -218,8 +218,8 @@ type Port struct {
 
 // HealthCheck is an HTTP request, a command or a gRPC call that must succeed for a pod to be ready.
 //
-// +kubebuilder:validation:XValidation:rule="(has(self.path) ? 1 : 0) + (has(self.command) ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1",message="a health check has one of path, command and grpc"
-// +kubebuilder:validation:XValidation:rule="!has(self.livenessPath) || has(self.path)",message="livenessPath is only for HTTP checks: set path too, or use liveness"
+// +kubebuilder:validation:XValidation:rule="(has(self.path) ? 1 : 0) + (has(self.command) ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1",message="a health check must set exactly one of path, command and grpc"
+// +kubebuilder:validation:XValidation:rule="!has(self.livenessPath) || has(self.path)",message="livenessPath only applies to HTTP checks. Set path too, or use liveness instead"
 type HealthCheck struct {
 	// path checks the container with an HTTP GET request to the given path, such as /healthz.
 	// +optional

@@ -20,8 +20,8 @@ import (
 // +kubebuilder:printcolumn:name="Expiry",type=string,JSONPath=`.spec.expiry`
 // +kubebuilder:printcolumn:name="Owner",type=string,JSONPath=`.spec['owner.user','requestedBy']`,priority=1
 // +kubebuilder:printcolumn:name="Class",type=string,JSONPath=`.spec.classRef.name`,priority=1
-// +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of a namespace and of an Application: use at most 40 lower case letters, digits and '-', beginning with a letter"
-// +kubebuilder:validation:XValidation:rule="!has(oldSelf.spec.classRef) || self.spec.classRef == oldSelf.spec.classRef || !has(oldSelf.status) || !has(oldSelf.status.conditions) || oldSelf.status.conditions.exists(c, c.type == 'ClassReady')",message="classRef cannot change until the App has the condition ClassReady: upgrade module tend to 0.7 or later, and resume the App if it is paused",fieldPath=".spec.classRef"
+// +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name is used in the names of a namespace and an Application, so it must begin with a letter, end with a letter or digit, and contain at most 40 lower case letters, digits and '-'"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.spec.classRef) || self.spec.classRef == oldSelf.spec.classRef || !has(oldSelf.status) || !has(oldSelf.status.conditions) || oldSelf.status.conditions.exists(c, c.type == 'ClassReady')",message="classRef cannot be changed until the App has the ClassReady condition. Upgrade the operator's tend module to version 0.7 or later, and resume the App if it is paused",fieldPath=".spec.classRef"
 type App struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -67,7 +67,7 @@ type AppSpec struct {
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9]{10}(T|$)') && timestamp(size(self) == 10 ? self + 'T00:00:00Z' : self) > timestamp('1970-01-01T00:00:00Z')",message="expiry is a time such as 2027-03-31T12:00:00Z, or a date such as 2027-03-31"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9]{10}(T|$)') && timestamp(size(self) == 10 ? self + 'T00:00:00Z' : self) > timestamp('1970-01-01T00:00:00Z')",message="expiry must be a time such as 2027-03-31T12:00:00Z, or a date such as 2027-03-31"
 	Expiry *metav1.Time `json:"expiry,omitempty"`
 	// purpose describes what the App is for. It has no default, because a person must provide it. It is required for a
 	// promotion.
@@ -154,17 +154,17 @@ type Caps struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:Type=""
-	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",message="cpu is a number of cores such as 4, \"0.5\" or 500m"
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",message="cpu must be a positive number of cores, such as 4, \"0.5\" or 500m"
 	CPU string `json:"cpu,omitempty"`
 	// memory limits the total memory of all pods in the sandbox.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi')) || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="memory is a size such as 512Mi or 8Gi: 512m is half a byte, and a number without a unit counts bytes"
+	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi')) || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="memory must be a size such as 512Mi or 8Gi. Check the unit: 512m means about half a byte, and a number without a unit means bytes"
 	Memory string `json:"memory,omitempty"`
 	// storage limits the total size of all persistent volumes in the sandbox.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",message="storage is a size such as 20Gi"
+	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",message="storage must be a size such as 20Gi"
 	Storage string `json:"storage,omitempty"`
 	// pods limits the number of pods in the sandbox.
 	// +optional
@@ -176,7 +176,7 @@ type Caps struct {
 	// +kubebuilder:validation:MaxLength=16
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:Type=""
-	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self > 0 : self.matches('^[0-9]+([.][0-9]+)?$') && double(self) > 0.0",message="monthlyCost is a number without a currency, such as 150 or \"99.50\""
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self > 0 : self.matches('^[0-9]+([.][0-9]+)?$') && double(self) > 0.0",message="monthlyCost must be a positive number without a currency, such as 150 or \"99.50\""
 	MonthlyCost string `json:"monthlyCost,omitempty"`
 }
 
@@ -193,7 +193,7 @@ type PromotionRequest struct {
 	// version. Its registry must be listed in production.registries of the AppClass. Changing it starts a new request.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9][-a-zA-Z0-9._:/]*@sha256:[0-9a-f]{64}$') && !self.contains('..')",message="image needs its digest, such as registry.example.com/shop@sha256:<64 hex digits>"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9][-a-zA-Z0-9._:/]*@sha256:[0-9a-f]{64}$') && !self.contains('..')",message="image must include a digest, such as registry.example.com/shop@sha256:<64 hex digits>"
 	Image string `json:"image,omitempty"`
 	// requestedBy is the user who requested the promotion. An admission policy in the Helm chart sets it.
 	// +optional

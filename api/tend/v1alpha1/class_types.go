@@ -117,7 +117,7 @@ type Policy struct {
 
 // ClassCaps contains the default and maximum limits of a sandbox. All fields except monthlyCost are required.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.cpu) && has(self.memory) && has(self.storage) && has(self.pods)",message="caps needs cpu, memory, storage and pods"
+// +kubebuilder:validation:XValidation:rule="has(self.cpu) && has(self.memory) && has(self.storage) && has(self.pods)",message="caps must set cpu, memory, storage and pods"
 type ClassCaps struct {
 	Caps `json:",inline"`
 }
@@ -128,7 +128,7 @@ type ClassCaps struct {
 // +kubebuilder:validation:XIntOrString
 // +kubebuilder:validation:Type=""
 // +kubebuilder:validation:Pattern=`^[0-9]+([.][0-9]+)?([KMGTP]i|[mkMGTP])?$`
-// +kubebuilder:validation:XValidation:rule="!string(self).startsWith('-')",message="a limit is a number or a size, such as 0, 20 or 10Gi"
+// +kubebuilder:validation:XValidation:rule="!string(self).startsWith('-')",message="a limit must be a number or a size that is not negative, such as 0, 20 or 10Gi"
 type Limit string
 
 // DataGateway describes the service through which the pods in a sandbox access their data sets.
@@ -175,7 +175,7 @@ const (
 
 // Git describes the repository in which promotions open their pull requests.
 //
-// +kubebuilder:validation:XValidation:rule="self.repository.matches('^[^/]+/[^/]+$') || has(self.provider) && self.provider == 'GitLab'",message="repository is owner/name: only provider GitLab has subgroups"
+// +kubebuilder:validation:XValidation:rule="self.repository.matches('^[^/]+/[^/]+$') || has(self.provider) && self.provider == 'GitLab'",message="repository must have the form owner/name. Subgroups are only supported if provider is GitLab"
 type Git struct {
 	// provider is the type of Git server: Gitea, GitHub or GitLab. Defaults to Gitea.
 	// +optional
@@ -206,7 +206,7 @@ type Git struct {
 	// Secrets. If it is not set, the choice of namespace is left to your GitOps tool.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:XValidation:rule="self.matches('^(([a-z0-9]|__APP__|[$][{][^}]+[}])(-*([a-z0-9]|__APP__|[$][{][^}]+[}]))*)?$') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="namespace is the name of a namespace, such as app-__APP__: use lower case letters, digits, '-' and __APP__"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^(([a-z0-9]|__APP__|[$][{][^}]+[}])(-*([a-z0-9]|__APP__|[$][{][^}]+[}]))*)?$') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="namespace must be a valid namespace name, such as app-__APP__. Use only lower case letters, digits, '-' and __APP__"
 	Namespace string `json:"namespace,omitempty"`
 	// tokenSecretRef refers to a Secret that contains a Git access token in the key token, and a CA certificate in
 	// ca.crt if the server uses a private CA. The token needs write access to the repository.

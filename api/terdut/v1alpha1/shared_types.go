@@ -14,13 +14,13 @@ import (
 // durations.
 //
 // +kubebuilder:validation:MaxLength=32
-// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$') && duration(self) > duration('0s')",message="not a duration: use h, m and s, such as 24h or 1h30m, and more than 0s"
+// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$') && duration(self) > duration('0s')",message="must be a duration longer than 0s with the units h, m and s, such as 24h or 1h30m"
 type Duration string
 
 // Grace is a grace period. It has the same format as Duration, but may also be 0s.
 //
 // +kubebuilder:validation:MaxLength=32
-// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')",message="not a grace period: use h, m and s, such as 0s, 15m or 1h30m"
+// +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')",message="must be a grace period with the units h, m and s, such as 0s, 15m or 1h30m"
 type Grace string
 
 // DefaultRotationGrace is how long the previous key of a TerdutAlertSource remains valid after a rotation if

@@ -22,7 +22,7 @@ import (
 // +kubebuilder:printcolumn:name="ID",type=integer,JSONPath=`.status.integrationID`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 200",message="metadata.name may have at most 200 characters: shorten it"
-// +kubebuilder:validation:XValidation:rule="!has(self.spec.existingKeySecretRef) || self.spec.existingKeySecretRef.name != (has(self.spec.webhookSecretName) && self.spec.webhookSecretName != \"\" ? self.spec.webhookSecretName : self.metadata.name + '-terdut-webhook')",message="spec.existingKeySecretRef names the Secret that the operator writes: keep the existing key in a Secret with another name"
+// +kubebuilder:validation:XValidation:rule="!has(self.spec.existingKeySecretRef) || self.spec.existingKeySecretRef.name != (has(self.spec.webhookSecretName) && self.spec.webhookSecretName != \"\" ? self.spec.webhookSecretName : self.metadata.name + '-terdut-webhook')",message="spec.existingKeySecretRef must not refer to the webhook Secret that the operator writes. Store the existing key in a Secret with a different name"
 type TerdutAlertSource struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`

@@ -59,7 +59,7 @@ type TerdutEscalationRuleSpec struct {
 
 // EscalationLevel is one step of an escalation policy.
 //
-// +kubebuilder:validation:XValidation:rule="self.targets.all(t, self.targets.exists_one(o, o.kind == t.kind && (has(o.username) ? o.username : \"\") == (has(t.username) ? t.username : \"\")))",message="this level has a target twice: remove one"
+// +kubebuilder:validation:XValidation:rule="self.targets.all(t, self.targets.exists_one(o, o.kind == t.kind && (has(o.username) ? o.username : \"\") == (has(t.username) ? t.username : \"\")))",message="this level lists the same target twice. Remove the duplicate"
 type EscalationLevel struct {
 	// timeout is how long an incident may remain unacknowledged before it escalates to the next level.
 	Timeout Duration `json:"timeout"`
@@ -84,7 +84,7 @@ const (
 
 // EscalationTarget is a person to page.
 //
-// +kubebuilder:validation:XValidation:rule="(self.kind == 'user') == (has(self.username) && self.username != \"\")",message="username is required with kind: user and has no meaning with kind: oncall: set both or neither"
+// +kubebuilder:validation:XValidation:rule="(self.kind == 'user') == (has(self.username) && self.username != \"\")",message="username is required if kind is user, and must not be set if kind is oncall"
 type EscalationTarget struct {
 	// kind selects whether to page the person who is on call or a specific user.
 	Kind TargetKind `json:"kind"`

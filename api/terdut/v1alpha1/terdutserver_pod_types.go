@@ -6,7 +6,7 @@ import (
 
 // ServerImage selects the container image of terdut-server.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.repository) || !self.repository.matches(':[^/]*$') || (has(self.digest) && self.digest != \"\") || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,fieldPath=".repository",message="repository has a tag: move it to image.tag"
+// +kubebuilder:validation:XValidation:rule="!has(self.repository) || !self.repository.matches(':[^/]*$') || (has(self.digest) && self.digest != \"\") || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,fieldPath=".repository",message="repository must not contain a tag. Move the tag to image.tag"
 type ServerImage struct {
 	// repository is the image repository without a tag, such as registry.example.com/terdut-server. Defaults to
 	// git.ryuvia.com/niklas/terdut-server.
@@ -42,7 +42,7 @@ type ServerPod struct {
 	// resources sets the requests and limits of the container, and completely replaces the default. The default
 	// requests 50m CPU and 64Mi memory, and has no limits. An empty object removes all requests and limits.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="!has(self.limits) || !('memory' in self.limits) || [type(self.limits['memory']) == int ? double(self.limits['memory']) : quantity(self.limits['memory']).asApproximateFloat()].all(n, n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0) == self.limits['memory']",optionalOldSelf=true,message="limits.memory is a size such as 512Mi: 512m is half a byte, and a number without a unit counts bytes"
+	// +kubebuilder:validation:XValidation:rule="!has(self.limits) || !('memory' in self.limits) || [type(self.limits['memory']) == int ? double(self.limits['memory']) : quantity(self.limits['memory']).asApproximateFloat()].all(n, n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0) == self.limits['memory']",optionalOldSelf=true,message="limits.memory must be a size such as 512Mi. Check the unit: 512m means about half a byte, and a number without a unit means bytes"
 	Resources *ServerResources `json:"resources,omitempty"`
 	// imagePullSecrets lists the Secrets in the server's namespace that are used to pull the image.
 	// +optional
@@ -79,12 +79,12 @@ type ServerPod struct {
 	// podLabels are additional labels for the server's pod.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
-	// +kubebuilder:validation:XValidation:rule="self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by']) && !k.startsWith('terdut.ryuvia.com/'))",message="the operator sets app.kubernetes.io/name, instance and managed-by and terdut.ryuvia.com/*: use other keys"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance', 'app.kubernetes.io/managed-by']) && !k.startsWith('terdut.ryuvia.com/'))",message="the labels app.kubernetes.io/name, app.kubernetes.io/instance, app.kubernetes.io/managed-by and terdut.ryuvia.com/* are reserved for the operator. Use other keys"
 	PodLabels map[string]LabelValue `json:"podLabels,omitempty"`
 	// podAnnotations are additional annotations for the server's pod.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
-	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('terdut.ryuvia.com/'))",message="the operator sets terdut.ryuvia.com/*: use other keys"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('terdut.ryuvia.com/'))",message="annotations with the prefix terdut.ryuvia.com/ are reserved for the operator. Use other keys"
 	PodAnnotations map[string]AnnotationValue `json:"podAnnotations,omitempty"`
 	// args replaces the default arguments of the image. $(NAME) expands to the value of the environment variable NAME.
 	// +optional
@@ -167,7 +167,7 @@ type ServerEnvVar struct {
 // ServerVolume is an additional volume for the terdut-server pod.
 //
 // +kubebuilder:validation:XValidation:rule="[has(self.configMap), has(self.secret), has(self.emptyDir), has(self.persistentVolumeClaim), has(self.projected), has(self.csi)].filter(x, x).size() == 1",message="set exactly one of configMap, secret, emptyDir, persistentVolumeClaim, projected and csi"
-// +kubebuilder:validation:XValidation:rule="self.name != 'tmp'",fieldPath=".name",message="the operator has a volume named tmp: use another name"
+// +kubebuilder:validation:XValidation:rule="self.name != 'tmp'",fieldPath=".name",message="the volume name tmp is reserved for the operator. Use another name"
 // +kubebuilder:validation:XValidation:rule="!has(self.projected) || (has(self.projected.sources) && size(self.projected.sources) > 0)",fieldPath=".projected",message="projected needs at least one entry in sources: add one, or use emptyDir"
 type ServerVolume struct {
 	// name is the name of the volume, such as certificates.
@@ -208,7 +208,7 @@ type ServerVolumeMount struct {
 	// already a writable volume.
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^/[^:]*[^:/]$`
-	// +kubebuilder:validation:XValidation:rule="self != '/tmp'",message="/tmp is writable already: use another path"
+	// +kubebuilder:validation:XValidation:rule="self != '/tmp'",message="the operator already mounts a writable volume at /tmp. Use another path"
 	MountPath string `json:"mountPath"`
 	// subPath is the path within the volume to mount. Defaults to the root of the volume.
 	// +optional

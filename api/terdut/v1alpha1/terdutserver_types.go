@@ -18,7 +18,7 @@ import (
 // +kubebuilder:printcolumn:name="Service",type=string,JSONPath=`.status.serviceName`,priority=1
 // +kubebuilder:printcolumn:name="Teams",type=integer,JSONPath=`.status.attachedTeams`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 50 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of a Service: use at most 50 lower case letters, digits and '-', beginning with a letter"
+// +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 50 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name is used as the name of a Service, so it must begin with a letter, end with a letter or digit, and contain at most 50 lower case letters, digits and '-'"
 type TerdutServer struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -33,13 +33,13 @@ type TerdutServer struct {
 
 // TerdutServerSpec is the desired state of a TerdutServer.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.external) || has(self.database) || (oldSelf.hasValue() && !has(oldSelf.value().external) && oldSelf.value().?database.?dsn.orValue(\"\") == \"\" && !oldSelf.value().?database.?postgresClusterRef.hasValue() && !oldSelf.value().?database.?cnpgClusterRef.hasValue())",optionalOldSelf=true,message="database is required: set its dsn, cnpgClusterRef or postgresClusterRef, or external for a server that is installed elsewhere"
-// +kubebuilder:validation:XValidation:rule="!has(self.external) || (!has(self.image) && !has(self.database) && !has(self.replicas))",message="external is a server that is installed elsewhere: remove image, database and replicas, or remove external"
-// +kubebuilder:validation:XValidation:rule="!has(self.external) || !has(self.bootstrap)",message="an external server is never bootstrapped: move bootstrap.adminKeySecretRef to external.adminKeySecretRef, and remove bootstrap"
-// +kubebuilder:validation:XValidation:rule="!has(self.external) || !(has(self.resources) || has(self.imagePullSecrets) || has(self.nodeSelector) || has(self.tolerations) || has(self.affinity) || has(self.topologySpreadConstraints) || has(self.priorityClassName) || has(self.podLabels) || has(self.podAnnotations) || has(self.extraEnv) || has(self.extraVolumes) || has(self.extraVolumeMounts) || has(self.podSecurityContext) || has(self.containerSecurityContext) || has(self.args) || has(self.takeOver) || (has(self.networking) && has(self.networking.gatewayListener) && self.networking.gatewayListener != \"\"))",message="external is a server that is installed elsewhere: remove the settings of pods, takeOver and networking.gatewayListener, or remove external"
-// +kubebuilder:validation:XValidation:rule="!has(self.extraVolumeMounts) || self.extraVolumeMounts.all(m, has(self.extraVolumes) && self.extraVolumes.exists(v, v.name == m.name))",message="an entry of extraVolumeMounts names no volume of extraVolumes: add the volume or correct the name"
-// +kubebuilder:validation:XValidation:rule="!has(self.bootstrap) || !has(self.bootstrap.firstUser) || !has(self.passwordLogin) || self.passwordLogin",message="bootstrap.firstUser signs in with a password: set passwordLogin to true, or remove firstUser"
-// +kubebuilder:validation:XValidation:rule="!has(self.database) || (self.database.?caSecretRef.?name.orValue(\"\") == \"\" && !(self.database.?sslMode.orValue(\"\") in ['verify-ca', 'verify-full'])) || ((!has(self.extraVolumes) || self.extraVolumes.all(v, v.name != 'database-ca')) && (!has(self.extraVolumeMounts) || self.extraVolumeMounts.all(m, m.mountPath != '/etc/terdut-database-ca')))",message="the certificate authority of the database is the volume database-ca at /etc/terdut-database-ca: use another name in extraVolumes and another path in extraVolumeMounts"
+// +kubebuilder:validation:XValidation:rule="has(self.external) || has(self.database) || (oldSelf.hasValue() && !has(oldSelf.value().external) && oldSelf.value().?database.?dsn.orValue(\"\") == \"\" && !oldSelf.value().?database.?postgresClusterRef.hasValue() && !oldSelf.value().?database.?cnpgClusterRef.hasValue())",optionalOldSelf=true,message="database is required: set its dsn, cnpgClusterRef or postgresClusterRef. To use a server that is installed elsewhere, set external instead"
+// +kubebuilder:validation:XValidation:rule="!has(self.external) || (!has(self.image) && !has(self.database) && !has(self.replicas))",message="image, database and replicas cannot be combined with external, which selects a server that is installed elsewhere. Remove these fields, or remove external"
+// +kubebuilder:validation:XValidation:rule="!has(self.external) || !has(self.bootstrap)",message="the operator never bootstraps an external server. Move bootstrap.adminKeySecretRef to external.adminKeySecretRef, and remove bootstrap"
+// +kubebuilder:validation:XValidation:rule="!has(self.external) || !(has(self.resources) || has(self.imagePullSecrets) || has(self.nodeSelector) || has(self.tolerations) || has(self.affinity) || has(self.topologySpreadConstraints) || has(self.priorityClassName) || has(self.podLabels) || has(self.podAnnotations) || has(self.extraEnv) || has(self.extraVolumes) || has(self.extraVolumeMounts) || has(self.podSecurityContext) || has(self.containerSecurityContext) || has(self.args) || has(self.takeOver) || (has(self.networking) && has(self.networking.gatewayListener) && self.networking.gatewayListener != \"\"))",message="pod settings, takeOver and networking.gatewayListener cannot be combined with external, which selects a server that is installed elsewhere. Remove these fields, or remove external"
+// +kubebuilder:validation:XValidation:rule="!has(self.extraVolumeMounts) || self.extraVolumeMounts.all(m, has(self.extraVolumes) && self.extraVolumes.exists(v, v.name == m.name))",message="an entry in extraVolumeMounts refers to a volume that is not in extraVolumes. Add the volume, or correct the name"
+// +kubebuilder:validation:XValidation:rule="!has(self.bootstrap) || !has(self.bootstrap.firstUser) || !has(self.passwordLogin) || self.passwordLogin",message="bootstrap.firstUser requires password login. Set passwordLogin to true, or remove bootstrap.firstUser"
+// +kubebuilder:validation:XValidation:rule="!has(self.database) || (self.database.?caSecretRef.?name.orValue(\"\") == \"\" && !(self.database.?sslMode.orValue(\"\") in ['verify-ca', 'verify-full'])) || ((!has(self.extraVolumes) || self.extraVolumes.all(v, v.name != 'database-ca')) && (!has(self.extraVolumeMounts) || self.extraVolumeMounts.all(m, m.mountPath != '/etc/terdut-database-ca')))",message="the volume name database-ca and the path /etc/terdut-database-ca are reserved for the database's CA certificate. Use another name in extraVolumes and another path in extraVolumeMounts"
 type TerdutServerSpec struct {
 	// external connects the operator to a terdut-server that is installed elsewhere, instead of deploying one. Teams,
 	// escalation rules, dead man's switches and alert sources work the same way as on any other server.
@@ -112,7 +112,7 @@ const TakeOverHelm TakeOver = "Helm"
 // server. The first caller of a new server becomes its administrator, so anyone who knew the URL could take control of
 // it.
 //
-// +kubebuilder:validation:XValidation:rule="self.url.matches('^https://[^/?#@]+(/[^?#@]*)?$') || self.url.matches('^http://[a-z0-9]([-a-z0-9]*[a-z0-9])?[.][a-z0-9]([-a-z0-9]*[a-z0-9])?[.]svc([.][-a-z0-9.]+)?(:[0-9]+)?(/[^?#@]*)?$')",fieldPath=".url",message="url must be https://host[:port][/prefix], or http:// to a Service such as http://terdut.oncall.svc:8080, without user, query and fragment"
+// +kubebuilder:validation:XValidation:rule="self.url.matches('^https://[^/?#@]+(/[^?#@]*)?$') || self.url.matches('^http://[a-z0-9]([-a-z0-9]*[a-z0-9])?[.][a-z0-9]([-a-z0-9]*[a-z0-9])?[.]svc([.][-a-z0-9.]+)?(:[0-9]+)?(/[^?#@]*)?$')",fieldPath=".url",message="url must have the form https://host[:port][/prefix], and must not contain a user, query or fragment. Plain HTTP is only allowed for a Service in this cluster, such as http://terdut.oncall.svc:8080"
 type ServerExternal struct {
 	// url is the base URL of the server, which must use https unless the host is a Service in this cluster, named as
 	// <service>.<namespace>.svc.
@@ -130,13 +130,13 @@ type ServerExternal struct {
 
 // ServerNetworking configures the hostname, port and route through which a terdut-server is reached.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.gatewayListener) || self.gatewayListener == \"\" || (has(self.hostname) && self.hostname != \"\")",message="gatewayListener needs hostname, which is what the Gateway routes: set both"
+// +kubebuilder:validation:XValidation:rule="!has(self.gatewayListener) || self.gatewayListener == \"\" || (has(self.hostname) && self.hostname != \"\")",message="gatewayListener requires hostname, because the Gateway routes requests by hostname. Set both fields"
 type ServerNetworking struct {
 	// hostname is the public hostname of the server, which the server also uses in links. If it is empty, the server is
 	// only reachable from inside the cluster.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$')",message="hostname is a name in lower case without https://, port and path, such as terdut.example.com"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$')",message="hostname must be a lower case DNS name without https://, a port or a path, such as terdut.example.com"
 	Hostname string `json:"hostname,omitempty"`
 	// servicePort is the port of both the Service and the container. Defaults to 8080.
 	// +optional
@@ -150,7 +150,7 @@ type ServerNetworking struct {
 	// server, because the first caller of an empty server becomes its administrator.
 	// +optional
 	// +kubebuilder:validation:MaxLength=571
-	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/[a-z0-9]([-a-z0-9.]*[a-z0-9])?(/[a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$') || self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')",message="gatewayListener is <listener>, <namespace>/<gateway> or <namespace>/<gateway>/<listener>, such as https or gateways/public/https"
+	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/[a-z0-9]([-a-z0-9.]*[a-z0-9])?(/[a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$') || self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')",message="gatewayListener must have the form <listener>, <namespace>/<gateway> or <namespace>/<gateway>/<listener>, such as https or gateways/public/https"
 	GatewayListener string `json:"gatewayListener,omitempty"`
 }
 
@@ -173,8 +173,8 @@ type ServerDeadman struct {
 	// such as alertname=Watchdog.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
-	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="matchers are label=value pairs separated by commas, without braces, =~ and !=, such as alertname=Watchdog,cluster=prod"
-	// +kubebuilder:validation:XValidation:rule="!self.matches(r'^([^\"]*,)? *(alertname=[^ ,\"]+ +[a-zA-Z0-9_]+|[^\"]*[^ ,\"] +alertname)=') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="a comma is missing between two pairs, as in alertname=Watchdog,cluster=prod"
+	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="matchers must consist of comma-separated label=value pairs, such as alertname=Watchdog,cluster=prod. Braces, =~ and != are not supported"
+	// +kubebuilder:validation:XValidation:rule="!self.matches(r'^([^\"]*,)? *(alertname=[^ ,\"]+ +[a-zA-Z0-9_]+|[^\"]*[^ ,\"] +alertname)=') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="a comma is missing between two label=value pairs. Separate them as in alertname=Watchdog,cluster=prod"
 	Matchers string `json:"matchers,omitempty"`
 	// timeout is how long the server waits for a matching alert before it opens an incident.
 	// +optional
@@ -191,7 +191,7 @@ type ServerDeadman struct {
 // The validation rules for ntfyURL are declared on this type rather than on the field. When a rule on a field fails,
 // the API server includes the field's value in the error, and a rejected URL may contain a password.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.ntfyURL) || !self.ntfyURL.matches('^[^/]*//[^/?#]*@')",fieldPath=".ntfyURL",message="ntfyURL is visible to everybody and must not contain a user or password: put an access token into a Secret and name that in tokenSecretRef"
+// +kubebuilder:validation:XValidation:rule="!has(self.ntfyURL) || !self.ntfyURL.matches('^[^/]*//[^/?#]*@')",fieldPath=".ntfyURL",message="ntfyURL must not contain a user or password, because anyone who can read this resource can see the URL. Store an access token in a Secret, and refer to it in tokenSecretRef"
 // +kubebuilder:validation:XValidation:rule="!has(self.ntfyURL) || self.ntfyURL == \"\" || (isURL(self.ntfyURL) && url(self.ntfyURL).getScheme() in ['http', 'https'] && url(self.ntfyURL).getHostname() != \"\")",fieldPath=".ntfyURL",message="ntfyURL must be an http or https URL, such as https://ntfy.example.com"
 type ServerNotify struct {
 	// ntfyURL is the base URL of the ntfy server that delivers pages. Without it, a server that the operator deploys
@@ -216,7 +216,7 @@ type ServerNotify struct {
 
 // ServerOIDC configures single sign-on with OpenID Connect.
 //
-// +kubebuilder:validation:XValidation:rule="!self.enabled || (has(self.issuer) && self.issuer != \"\" && has(self.clientID) && self.clientID != \"\" && has(self.clientSecretRef) && has(self.clientSecretRef.name) && self.clientSecretRef.name != \"\")",message="oidc.enabled needs issuer, clientID and clientSecretRef: set all three, or enabled: false"
+// +kubebuilder:validation:XValidation:rule="!self.enabled || (has(self.issuer) && self.issuer != \"\" && has(self.clientID) && self.clientID != \"\" && has(self.clientSecretRef) && has(self.clientSecretRef.name) && self.clientSecretRef.name != \"\")",message="oidc.enabled requires issuer, clientID and clientSecretRef. Set all three fields, or set enabled to false"
 type ServerOIDC struct {
 	// enabled turns on single sign-on. It requires issuer, clientID and clientSecretRef. Defaults to false.
 	// +optional
@@ -338,7 +338,7 @@ const (
 
 // AllowedNamespaces selects the namespaces that may use a TerdutServer.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.selector) == (has(self.from) && self.from == 'Selector')",message="selector is required with from: Selector and has no meaning otherwise: set both or neither"
+// +kubebuilder:validation:XValidation:rule="has(self.selector) == (has(self.from) && self.from == 'Selector')",message="selector is required if from is Selector, and must not be set otherwise"
 type AllowedNamespaces struct {
 	// from determines which other namespaces are allowed. None, the default, and Same both allow only the server's own
 	// namespace. All allows every namespace, and Selector allows those that match selector. With Selector, anyone who

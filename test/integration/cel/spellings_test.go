@@ -60,7 +60,7 @@ func TestSpellings(t *testing.T) {
 
 func TestServerMemoryLimit(t *testing.T) {
 	u := read(t, "terdutserver", object{"spec": object{"resources": object{"limits": object{"memory": "512m"}}}})
-	NewWithT(t).Expect(dryRun(t, u)).To(MatchError(ContainSubstring("limits.memory is a size such as 512Mi")))
+	NewWithT(t).Expect(dryRun(t, u)).To(MatchError(ContainSubstring("limits.memory must be a size such as 512Mi")))
 }
 
 // One stored App that cannot be decoded would fail each list of all Apps.

@@ -5,7 +5,7 @@
 # TerdutServer
 
 - base: terdutserver
-  says: metadata.name becomes the name of a Service
+  says: metadata.name is used as the name of a Service
   pass:
     - metadata: {name: a-name-of-fifty-characters-xxxxxxxxxxxxxxxxxxxxxxx}
   fail:
@@ -34,7 +34,7 @@
     - spec: {database: {dsn: ""}}
 
 - base: terdutserver
-  says: with cnpgClusterRef or postgresClusterRef the operator finds the password itself
+  says: passwordSecretRef cannot be combined with cnpgClusterRef or postgresClusterRef
   pass:
     - spec: {database: {dsn: null, passwordSecretRef: {name: "", key: password}, postgresClusterRef: {name: pg}}}
   fail:
@@ -42,7 +42,7 @@
     - spec: {database: {dsn: null, cnpgClusterRef: {name: pg}}}
 
 - base: terdutserver
-  says: dsn is visible to everybody and must not contain a password
+  says: dsn must not contain a password
   pass:
     - spec: {database: {dsn: "postgres://terdut%40corp@db:5432/ter%40dut"}}
   fail:
@@ -71,7 +71,7 @@
     - spec: {database: {dsn: "postgres://db/terdut\n"}}
 
 - base: terdutserver
-  says: the query of dsn has name=value pairs
+  says: the query string of dsn must consist of name=value pairs joined by &
   pass:
     - spec: {database: {dsn: "postgres://db/terdut?sslmode=verify-full&sslrootcert=/etc/ca/ca.crt"}}
     - spec: {database: {dsn: "postgres://db/terdut?options=-c%20statement_timeout%3D5s"}}
@@ -87,14 +87,14 @@
     - spec: {database: {dsn: "postgres://db/terdut?host=elsewhere"}}
 
 - base: terdutserver
-  says: sslMode is for cnpgClusterRef
+  says: sslMode only applies to cnpgClusterRef and postgresClusterRef
   pass:
     - spec: {database: {dsn: null, passwordSecretRef: null, cnpgClusterRef: {name: pg}, sslMode: disable}}
   fail:
     - spec: {database: {sslMode: require}}
 
 - base: terdutserver
-  says: caSecretRef sets sslrootcert
+  says: caSecretRef conflicts with the sslrootcert parameter in dsn
   pass:
     - spec: {database: {caSecretRef: {name: ca}}}
   fail:
@@ -109,7 +109,7 @@
     - spec: {database: {dsn: null, passwordSecretRef: null, cnpgClusterRef: {name: pg}, caSecretRef: {name: ca}, sslMode: prefer}}
 
 - base: terdutserver
-  says: with postgresClusterRef, sslMode verify-ca
+  says: with postgresClusterRef, the SSL modes verify-ca and verify-full require a CA certificate
   pass:
     - spec: {database: {dsn: null, passwordSecretRef: null, postgresClusterRef: {name: pg}, caSecretRef: {name: ca}, sslMode: verify-full}}
     - spec: {database: {dsn: null, passwordSecretRef: null, cnpgClusterRef: {name: pg}, sslMode: verify-full}}
@@ -117,7 +117,7 @@
     - spec: {database: {dsn: null, passwordSecretRef: null, postgresClusterRef: {name: pg}, sslMode: verify-ca}}
 
 - base: terdutserver
-  says: the certificate authority of the database is the volume
+  says: the volume name database-ca and the path /etc/terdut-database-ca are reserved for the database's CA certificate
   pass:
     - spec: {database: {}, extraVolumes: [{name: database-ca, emptyDir: {}}], extraVolumeMounts: null}
     - spec: {database: {}, extraVolumeMounts: [{name: certificates, mountPath: /etc/terdut-database-ca}]}
@@ -126,7 +126,7 @@
     - spec: {database: {dsn: null, passwordSecretRef: null, cnpgClusterRef: {name: pg}, sslMode: verify-ca}, extraVolumeMounts: [{name: certificates, mountPath: /etc/terdut-database-ca}]}
 
 - base: terdutserver
-  says: not a grace period
+  says: must be a grace period with the units h, m and s
   pass:
     - spec: {credentials: {gracePeriod: 0s}}
   fail:
@@ -134,7 +134,7 @@
     - spec: {credentials: {gracePeriod: "-1s"}}
 
 - base: terdutserver
-  says: repository has a tag
+  says: repository must not contain a tag
   pass:
     - spec: {image: {repository: "registry.example.com:5000/oncall/terdut-server"}}
     - spec: {image: {repository: "registry.example.com/terdut-server:v0.10.2"}} # with a digest
@@ -142,7 +142,7 @@
     - spec: {image: {repository: "registry.example.com/terdut-server:v0.10.2", digest: null}}
 
 - base: terdutserver
-  says: gatewayListener needs hostname
+  says: gatewayListener requires hostname
   pass:
     - spec: {networking: null}
     - spec: {networking: {hostname: null, gatewayListener: ""}}
@@ -151,7 +151,7 @@
     - spec: {networking: {hostname: ""}}
 
 - base: terdutserver
-  says: gatewayListener is <listener>
+  says: gatewayListener must have the form <listener>, <namespace>/<gateway> or <namespace>/<gateway>/<listener>
   pass:
     - spec: {networking: {gatewayListener: https}}
     - spec: {networking: {gatewayListener: gateways/public}}
@@ -160,7 +160,7 @@
     - spec: {networking: {gatewayListener: gateways/public/https/443}}
 
 - base: terdutserver
-  says: hostname is a name in lower case
+  says: hostname must be a lower case DNS name without https://, a port or a path
   pass:
     - spec: {networking: {hostname: terdut}}
   fail:
@@ -169,7 +169,7 @@
     - spec: {networking: {hostname: Terdut.example.com}}
 
 - base: terdutserver
-  says: ntfyURL is visible to everybody
+  says: ntfyURL must not contain a user or password
   pass:
     - spec: {notify: {ntfyURL: "https://ntfy.example.com/@team"}}
   fail:
@@ -192,7 +192,7 @@
     - spec: {oidc: {issuer: sso.example.com}}
 
 - base: terdutserver
-  says: oidc.enabled needs issuer, clientID and clientSecretRef
+  says: oidc.enabled requires issuer, clientID and clientSecretRef
   pass:
     - spec: {oidc: {enabled: false, issuer: "", clientID: "", clientSecretRef: {name: ""}}}
   fail:
@@ -201,7 +201,7 @@
     - spec: {oidc: {clientSecretRef: {name: ""}}}
 
 - base: terdutserver
-  says: bootstrap.firstUser signs in with a password
+  says: bootstrap.firstUser requires password login
   pass:
     - spec: {passwordLogin: null}
     - spec: {passwordLogin: false, bootstrap: {firstUser: null}}
@@ -216,7 +216,7 @@
     - spec: {bootstrap: {firstUser: {email: alice}}}
 
 - base: terdutserver
-  says: selector is required with
+  says: selector is required if from is Selector
   pass:
     - spec: {allowedTeams: null}
     - spec: {allowedTeams: {namespaces: {from: All, selector: null}}}
@@ -226,7 +226,7 @@
     - spec: {allowedTeams: {namespaces: {from: null}}}
 
 - base: terdutserver
-  says: matchers are label=value pairs
+  says: matchers must consist of comma-separated label=value pairs
   pass:
     - spec: {deadman: {matchers: ""}}
     - spec: {deadman: {matchers: "alertname=Watchdog,cluster=prod"}}
@@ -235,7 +235,7 @@
     - spec: {deadman: {matchers: "alertname==Watchdog"}}
 
 - base: terdutserver
-  says: "not a duration: use h, m and s"
+  says: must be a duration longer than 0s with the units h, m and s
   pass:
     - spec: {sweeper: {staleAfter: 1h30m}}
     - spec: {sweeper: {staleAfter: 1.5h}}
@@ -251,7 +251,7 @@
 # The pod of a TerdutServer
 
 - base: terdutserver
-  says: the operator sets app.kubernetes.io/name, instance and managed-by
+  says: the labels app.kubernetes.io/name, app.kubernetes.io/instance, app.kubernetes.io/managed-by and terdut.ryuvia.com/*
   pass:
     - spec: {podLabels: {app.kubernetes.io/version: "1"}}
   fail:
@@ -259,7 +259,7 @@
     - spec: {podLabels: {terdut.ryuvia.com/x: x}}
 
 - base: terdutserver
-  says: the operator sets terdut.ryuvia.com/*
+  says: annotations with the prefix terdut.ryuvia.com/ are reserved for the operator
   pass:
     - spec: {podAnnotations: {app.kubernetes.io/name: x}}
   fail:
@@ -289,7 +289,7 @@
     - spec: {extraVolumes: [{name: certificates, emptyDir: {}, configMap: {name: a}}]}
 
 - base: terdutserver
-  says: the operator has a volume named tmp
+  says: the volume name tmp is reserved for the operator
   pass:
     - spec: {extraVolumes: [{name: certificates, emptyDir: {}}, {name: tmp2, emptyDir: {}}]}
   fail:
@@ -311,14 +311,14 @@
     - spec: {extraVolumeMounts: [{name: certificates, mountPath: /a, subPathExpr: $(TZ), subPath: a}]}
 
 - base: terdutserver
-  says: /tmp is writable already
+  says: the operator already mounts a writable volume at /tmp
   pass:
     - spec: {extraVolumeMounts: [{name: certificates, mountPath: /tmp/cache}]}
   fail:
     - spec: {extraVolumeMounts: [{name: certificates, mountPath: /tmp}]}
 
 - base: terdutserver
-  says: an entry of extraVolumeMounts names no volume
+  says: an entry in extraVolumeMounts refers to a volume that is not in extraVolumes
   pass:
     - spec: {extraVolumeMounts: null}
   fail:
@@ -328,7 +328,7 @@
 # TerdutServer with external
 
 - base: terdutserver-external
-  says: url must be https
+  says: url must have the form https://host[:port][/prefix]
   pass:
     - spec: {external: {url: "https://10.0.0.1:8443/terdut"}}
     - spec: {external: {url: "http://terdut.oncall.svc:8080"}}
@@ -341,7 +341,7 @@
     - spec: {external: {url: "terdut.example.com"}}
 
 - base: terdutserver-external
-  says: "external is a server that is installed elsewhere: remove image, database and replicas"
+  says: image, database and replicas cannot be combined with external
   pass:
     - {}
   fail:
@@ -350,14 +350,14 @@
     - spec: {replicas: 1}
 
 - base: terdutserver-external
-  says: an external server is never bootstrapped
+  says: the operator never bootstraps an external server
   pass:
     - {}
   fail:
     - spec: {bootstrap: {adminKeySecretRef: {name: admin}}}
 
 - base: terdutserver-external
-  says: "external is a server that is installed elsewhere: remove the settings of pods"
+  says: pod settings, takeOver and networking.gatewayListener cannot be combined with external
   pass:
     - spec: {networking: {hostname: terdut.example.com}}
   fail:
@@ -410,7 +410,7 @@
     - spec: {serverRef: {namespace: null}}
 
 - base: terdutescalationrule
-  says: this level has a target twice
+  says: this level lists the same target twice
   pass:
     - spec: {levels: [{timeout: 5m, targets: [{kind: oncall}, {kind: user, username: alice}, {kind: user, username: Alice}]}]}
   fail:
@@ -418,7 +418,7 @@
     - spec: {levels: [{timeout: 5m, targets: [{kind: user, username: alice}, {kind: user, username: alice}]}]}
 
 - base: terdutescalationrule
-  says: username is required with
+  says: username is required if kind is user
   pass:
     - spec: {levels: [{timeout: 5m, targets: [{kind: oncall, username: ""}]}]}
   fail:
@@ -426,7 +426,7 @@
     - spec: {levels: [{timeout: 5m, targets: [{kind: oncall, username: alice}]}]}
 
 - base: terdutdeadmanswitch
-  says: matcher is label=value pairs
+  says: matcher must consist of comma-separated label=value pairs
   pass:
     - spec: {matcher: "alertname=Watchdog,instance=db:9090/a b"}
     - spec: {matcher: "alertname=Watchdog, cluster=prod"}
@@ -451,7 +451,7 @@
     - spec: {matcher: "cluster=prod alertname=Watchdog"}
 
 - base: terdutalertsource
-  says: spec.existingKeySecretRef names the Secret that the operator writes
+  says: spec.existingKeySecretRef must not refer to the webhook Secret that the operator writes
   pass:
     - spec: {existingKeySecretRef: {name: other-terdut-webhook}}
   fail:
@@ -461,7 +461,7 @@
 # Application
 
 - base: application
-  says: metadata.name becomes the name of Services
+  says: metadata.name is used in the names of Services
   pass:
     - metadata: {name: a-name-of-forty-characters-xxxxxxxxxxxxx}
   fail:
@@ -470,7 +470,7 @@
     - metadata: {name: shop.prod}
 
 - base: application
-  says: scaling, route and observability need workload
+  says: scaling, route and observability require a workload
   pass:
     - spec: {workload: null, scaling: null, route: null, observability: null, onCall: null}
   fail:
@@ -479,7 +479,7 @@
     - spec: {workload: null, scaling: null, route: null, onCall: null}
 
 - base: application
-  says: onCall has nothing to watch
+  says: onCall requires something to monitor
   pass:
     - spec: {workload: null, scaling: null, route: null, observability: null, cache: null, queue: null}
   fail:
@@ -493,7 +493,7 @@
     - spec: {workload: {ports: [{name: http, containerPort: 80}, {name: web, containerPort: 80}]}}
 
 - base: application
-  says: the name of a port has a letter
+  says: a port name must contain a letter and must not contain '--'
   pass:
     - spec: {observability: null, workload: {ports: [{name: 8080-tcp, containerPort: 8080}]}}
   fail:
@@ -501,14 +501,14 @@
     - spec: {observability: null, workload: {ports: [{name: a--b, containerPort: 8080}]}}
 
 - base: application
-  says: statusLabel is a label of requestCounter
+  says: statusLabel requires requestCounter
   pass:
     - spec: {observability: {metrics: {requestCounter: calls_total, statusLabel: result}}}
   fail:
     - spec: {observability: {metrics: {statusLabel: result}}}
 
 - base: application
-  says: a workload with a volume has one pod
+  says: a workload can run only one pod if its volume is not shared
   pass:
     - spec: {workload: {replicas: 3}}
     - spec: {scaling: null, workload: {replicas: 1}, volume: {storage: 1Gi, paths: {a: /a}}}
@@ -519,7 +519,7 @@
     - spec: {volume: {storage: 1Gi, paths: {a: /a}, shared: false}}
 
 - base: application
-  says: migration, workers, jobs and volume need workload
+  says: migration, workers, jobs and volume require a workload
   pass:
     - spec: {migration: {args: [a]}}
   fail:
@@ -529,7 +529,7 @@
     - spec: {workload: null, scaling: null, route: null, observability: null, volume: {storage: 1Gi, paths: {a: /a}}}
 
 - base: application
-  says: a CronJob is named
+  says: the name of a job is too long
   pass:
     - {metadata: {name: a-name-of-forty-characters-xxxxxxxxxxxxx}, spec: {jobs: [{name: xxxxxxxxxxx, schedule: "@daily"}]}}
   fail:
@@ -543,7 +543,7 @@
     - spec: {workers: [{name: a}], jobs: [{name: a, schedule: "@daily"}]}
 
 - base: application
-  says: the operator uses this name for another part
+  says: this name is reserved for another part of the Application
   pass:
     - spec: {workers: [{name: db-sync}]}
   fail:
@@ -559,7 +559,7 @@
     - spec: {workers: [{name: a, path: /a, ports: [{name: http, containerPort: 80}]}, {name: b, path: /a, ports: [{name: http, containerPort: 80}]}]}
 
 - base: application
-  says: path and healthCheck lead to the first port
+  says: path and healthCheck use the first port of the worker
   pass:
     - spec: {workers: [{name: a, healthCheck: {path: /, port: 80}}]}
     - spec: {workers: [{name: a, healthCheck: {command: [ping]}}]}
@@ -571,7 +571,7 @@
     - spec: {workers: [{name: a, path: /a, sidecars: [{name: b, image: b}]}]}
 
 - base: application
-  says: a health check has one of path, command and grpc
+  says: a health check must set exactly one of path, command and grpc
   pass:
     - spec: {workload: {healthCheck: {path: null, livenessPath: null, command: [ping]}}}
     - spec: {workload: {healthCheck: {path: null, livenessPath: null, grpc: true}}}
@@ -582,7 +582,7 @@
     - spec: {workload: {sidecars: [{name: a, image: a, healthCheck: {path: /, grpc: true}}]}}
 
 - base: application
-  says: livenessPath is only for HTTP checks
+  says: livenessPath only applies to HTTP checks
   pass:
     - spec: {workload: {healthCheck: {liveness: true}}}
     - spec: {workers: [{name: a, healthCheck: {path: /, port: 80, livenessPath: /livez}}]}
@@ -591,21 +591,21 @@
     - spec: {workload: {sidecars: [{name: a, image: a, healthCheck: {grpc: true, port: 80, livenessPath: /livez}}]}}
 
 - base: application
-  says: a variable has value or valueFrom
+  says: a variable cannot have both value and valueFrom
   pass:
     - spec: {workload: {sidecars: [{name: a, image: a, env: [{name: A, value: s3cret}, {name: B}]}]}}
   fail:
     - spec: {workload: {sidecars: [{name: a, image: a, env: [{name: A, value: s3cret, valueFrom: {fieldRef: {fieldPath: a}}}]}]}}
 
 - base: application
-  says: the migration would start the workload itself
+  says: the migration would run the same program as the workload
   pass:
     - spec: {migration: {command: [a]}}
   fail:
     - spec: {migration: {}}
 
 - base: application
-  says: timeout is a time such as 30m
+  says: timeout must be a duration
   pass:
     - spec: {migration: {args: [a], timeout: 1h30m}}
   fail:
@@ -615,7 +615,7 @@
     - spec: {rollout: {timeout: 0s}}
 
 - base: application
-  says: schedule is minute
+  says: schedule must be a cron expression with the fields minute (0-59), hour (0-23), day, month and weekday
   pass:
     - spec: {jobs: [{name: a, schedule: "*/15 8-18 1,15 JAN-jun mon-FRI"}]}
     - spec: {jobs: [{name: a, schedule: "00 03 * * 7"}]}
@@ -634,21 +634,21 @@
     - spec: {jobs: [{name: a, schedule: "0 3 0 * *"}]}
 
 - base: application
-  says: two names differ only in case
+  says: two variable names differ only in upper and lower case
   pass:
     - spec: {workload: {generate: [{name: A}, {name: B}]}}
   fail:
     - spec: {workload: {generate: [{name: A}, {name: a}]}}
 
 - base: application
-  says: the key is an absolute path
+  says: each key must be an absolute path, and each value the name of a Secret
   pass:
     - spec: {workload: {secretFiles: {/etc/tls: tls}}}
   fail:
     - spec: {workload: {secretFiles: {tls: /etc/tls}}}
 
 - base: application
-  says: the labels app.kubernetes.io/name
+  says: the labels app.kubernetes.io/name, app.kubernetes.io/instance, app.kubernetes.io/managed-by and platform.steward.sh/*
   pass:
     - spec: {workload: {podLabels: {a: b}}}
   fail:
@@ -656,14 +656,14 @@
     - spec: {workload: {podLabels: {app.kubernetes.io/name: b}}}
 
 - base: application
-  says: the operator sets platform.steward.sh/*
+  says: annotations with the prefix platform.steward.sh/ are reserved for the operator
   pass:
     - spec: {workload: {podAnnotations: {a: b}}}
   fail:
     - spec: {workload: {podAnnotations: {platform.steward.sh/defaults: "1"}}}
 
 - base: application
-  says: the operator sets this label of a process
+  says: podLabels contains a key that is reserved for the operator
   pass:
     - spec: {migration: {args: [a], podLabels: {sidecar.istio.io/inject: "false"}}}
   fail:
@@ -672,7 +672,7 @@
     - spec: {jobs: [{name: a, schedule: "@daily", podLabels: {platform.steward.sh/process-of: b}}]}
 
 - base: application
-  says: the operator sets this annotation of a process
+  says: podAnnotations contains a key that is reserved for the operator
   pass:
     - spec: {migration: {args: [a], podAnnotations: {linkerd.io/inject: disabled}}}
   fail:
@@ -681,7 +681,7 @@
     - spec: {jobs: [{name: a, schedule: "@daily", podAnnotations: {platform.steward.sh/files-hash: b}}]}
 
 - base: application
-  says: each key is a name, and each value another absolute path
+  says: each key must be a directory name, and each value a unique absolute mount path
   pass:
     - spec: {scaling: null, volume: {storage: 1Gi, paths: {a: /a}}}
   fail:
@@ -690,14 +690,14 @@
     - spec: {scaling: null, volume: {storage: 1Gi, paths: {a: /a, b: /a}}}
 
 - base: application
-  says: backup and time each say where the restore ends
+  says: backup and time cannot both be set
   pass:
     - spec: {database: {restore: {archive: a, backup: 20261220T100000}}}
   fail:
     - spec: {database: {restore: {archive: a, backup: 20261220T100000, time: "2026-12-20T10:00:00Z"}}}
 
 - base: application
-  says: time has a date, a time and a zone
+  says: time must include a date, a time and a time zone
   pass:
     - spec: {database: {restore: {archive: a, time: "2026-12-20T10:00:00Z"}}}
     - spec: {database: {restore: {archive: a, time: "2026-12-20T10:00:00.25+01:00"}}}
@@ -709,7 +709,7 @@
     - spec: {volume: {storage: 1Gi, paths: {a: /a}, shared: true, restore: {repository: a, time: "2026-12-20"}}}
 
 - base: application
-  says: stored keys do not move
+  says: stored keys cannot be moved into or out of a highly available cache
   immutable: true
   pass:
     - spec: {cache: {storage: 1Gi}}
@@ -718,7 +718,7 @@
     - spec: {cache: {storage: 1Gi, highAvailability: true}}
 
 - base: application
-  says: route leads to the first port of the workload
+  says: route requires a port
   pass:
     - spec: {route: null, observability: null, workload: {ports: null}}
     - spec: {workload: {ports: null, sidecars: [{name: a, image: a, ports: [{name: http, containerPort: 80}]}]}}
@@ -727,7 +727,7 @@
     - spec: {workload: {ports: []}}
 
 - base: application
-  says: observability.metrics.port is the name or number of a port
+  says: observability.metrics.port must be the name or number of a port of the workload or its sidecars
   pass:
     - spec: {observability: {metrics: {port: 8080}}}
     - spec: {observability: {metrics: {port: null}}}
@@ -738,7 +738,7 @@
     - spec: {route: null, workload: {ports: null}}
 
 - base: application
-  says: tier critical has a highly available database
+  says: the critical tier requires a highly available database
   pass:
     - spec: {tier: critical}
     - spec: {tier: critical, database: {highAvailability: null}}
@@ -747,7 +747,7 @@
     - spec: {tier: critical, database: {highAvailability: false}}
 
 - base: application
-  says: tier critical has backups
+  says: the critical tier requires database backups
   pass:
     - spec: {tier: critical, database: {backup: {enabled: null}}}
     - spec: {database: {backup: {enabled: false}}}
@@ -755,7 +755,7 @@
     - spec: {tier: critical, database: {backup: {enabled: false}}}
 
 - base: application
-  says: image is a name such as
+  says: image must be an image reference
   pass:
     - spec: {workload: {image: "localhost:5000/shop@sha256:0123"}}
   fail:
@@ -763,14 +763,14 @@
     - spec: {workload: {image: "shop\n"}}
 
 - base: application
-  says: minReplicas is larger than maxReplicas
+  says: minReplicas must not be greater than maxReplicas
   pass:
     - spec: {scaling: {minReplicas: 12}}
   fail:
     - spec: {scaling: {minReplicas: 13}}
 
 - base: application
-  says: locale is C, or a locale with the encoding UTF-8
+  says: locale must be C, POSIX or a UTF-8 locale
   pass:
     - spec: {database: {locale: C}}
     - spec: {database: {locale: C.UTF-8}}
@@ -790,7 +790,7 @@
     - spec: {database: {additionalDatabases: [queue, template1]}}
 
 - base: application
-  says: secretRef is a database of your own
+  says: secretRef selects an existing database that the operator does not manage
   pass:
     - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
   fail:
@@ -812,7 +812,7 @@
     - spec: {database: {storage: null}} # the default is 10Gi
 
 - base: application
-  says: storage is a size such as 20Gi, and at least 100Mi
+  says: storage must be a size of at least 100Mi
   pass:
     - spec: {database: {storage: 1.5Ti}}
     - spec: {database: {storage: 100Mi}}
@@ -823,7 +823,7 @@
     - spec: {database: {storage: "-1Gi"}}
 
 - base: application
-  says: version is the major version
+  says: version must be only the major version
   pass:
     - spec: {database: {version: 16}}
     - spec: {database: {version: "16"}}
@@ -833,7 +833,7 @@
     - spec: {database: {version: "16.4"}}
 
 - base: application
-  says: limits.memory is a size
+  says: limits.memory must be a size
   pass:
     - spec: {workload: {resources: {limits: {memory: 1288490188800m}}}} # 1.2Gi, as Kubernetes prints it
     - spec: {workload: {resources: {limits: {memory: 536870912}}}}
@@ -845,21 +845,21 @@
     - spec: {workers: [{name: a, resources: {limits: {memory: "8"}}}]}
 
 - base: application
-  says: secretRef is a cache of your own
+  says: secretRef selects an existing cache that the operator does not manage
   pass:
     - spec: {cache: {secretRef: {name: own}, size: null}}
   fail:
     - spec: {cache: {secretRef: {name: own}}}
 
 - base: application
-  says: secretRef is a queue of your own
+  says: secretRef selects an existing queue that the operator does not manage
   pass:
     - spec: {queue: {secretRef: {name: own}, size: null, highAvailability: null, deletionPolicy: null}}
   fail:
     - spec: {queue: {secretRef: {name: own}}}
 
 - base: application
-  says: availability is a percentage from 95 to 99.99
+  says: availability must be a percentage from 95 to 99.99
   pass:
     - spec: {observability: {objectives: {availability: "95"}}}
     - spec: {observability: {objectives: {availability: "99.99"}}}
@@ -869,7 +869,7 @@
     - spec: {observability: {objectives: {availability: "high"}}}
 
 - base: application
-  says: latencyP99 is a time such as
+  says: latencyP99 must be a duration
   pass:
     - spec: {observability: {objectives: {latencyP99: 1.5s}}}
   fail:
@@ -880,7 +880,7 @@
 # App and AppClass
 
 - base: app
-  says: metadata.name becomes the name of a namespace
+  says: metadata.name is used in the names of a namespace and an Application
   pass:
     - metadata: {name: a-name-of-forty-characters-xxxxxxxxxxxxx}
   fail:
@@ -889,7 +889,7 @@
     - metadata: {name: invoice.bot}
 
 - base: app
-  says: classRef cannot change
+  says: classRef cannot be changed until the App has the ClassReady condition
   immutable: true
   status: # as release 0.6 leaves it
     conditions: [{type: Ready, status: "True", reason: Ready, message: "", lastTransitionTime: "2026-12-01T00:00:00Z"}]
@@ -899,7 +899,7 @@
     - spec: {classRef: {name: other}}
 
 - base: app
-  says: expiry is a time such as
+  says: expiry must be a time
   pass:
     - spec: {expiry: "2027-03-31T00:00:00.5+02:00"}
     - spec: {expiry: "2027-03-31"}
@@ -941,7 +941,7 @@
     - spec: {purpose: null}
 
 - base: app
-  says: image needs its digest
+  says: image must include a digest
   pass:
     - spec: {promotion: {image: "localhost:5000/shop:1@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}}
   fail:
@@ -949,7 +949,7 @@
     - spec: {promotion: {image: "example.com/shop/../other@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}}
 
 - base: app
-  says: cpu is a number of cores
+  says: cpu must be a positive number of cores
   pass:
     - spec: {resourceCaps: {cpu: 500m}}
   fail:
@@ -958,7 +958,7 @@
     - spec: {resourceCaps: {cpu: "0"}}
 
 - base: app
-  says: memory is a size
+  says: memory must be a size
   pass:
     - spec: {resourceCaps: {memory: 500M}}
   fail:
@@ -968,7 +968,7 @@
     - spec: {resourceCaps: {memory: "8"}}
 
 - base: app
-  says: storage is a size
+  says: storage must be a size such as 20Gi
   pass:
     - spec: {resourceCaps: {storage: 64Mi}}
   fail:
@@ -976,7 +976,7 @@
     - spec: {resourceCaps: {storage: "0"}}
 
 - base: app
-  says: monthlyCost is a number
+  says: monthlyCost must be a positive number without a currency
   pass:
     - spec: {resourceCaps: {monthlyCost: "0.5"}}
   fail:
@@ -985,7 +985,7 @@
     - spec: {resourceCaps: {monthlyCost: -1}}
 
 - base: appclass
-  says: repository is owner/name
+  says: repository must have the form owner/name
   pass:
     - spec: {git: {provider: GitLab, repository: a/b/c}}
   fail:
@@ -993,14 +993,14 @@
     - spec: {git: {provider: null, repository: a/b/c}}
 
 - base: appclass
-  says: a limit is a number or a size
+  says: a limit must be a number or a size that is not negative
   pass:
     - spec: {extraCaps: {requests.nvidia.com/gpu: 0, count/secrets: 50, limits.ephemeral-storage: 1.5Gi}}
   fail:
     - spec: {extraCaps: {count/secrets: -1}}
 
 - base: appclass
-  says: namespace is the name of a namespace
+  says: namespace must be a valid namespace name
   pass:
     - spec: {git: {namespace: team-__APP__}}
     - spec: {git: {namespace: __APP__}}
@@ -1013,7 +1013,7 @@
     - spec: {git: {namespace: apps-}}
 
 - base: appclass
-  says: caps needs cpu, memory, storage and pods
+  says: caps must set cpu, memory, storage and pods
   pass:
     - spec: {caps: {monthlyCost: null}}
   fail:
