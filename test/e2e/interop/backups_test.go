@@ -99,13 +99,14 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 	It("reports an archive that does not exist", func(ctx SpecContext) {
 		applyCopy(ctx, "no-such-archive", midpoint)
 		Expect(duplicate.await(ctx, "DatabaseReady", "RestoreFailed").Message).To(And(
-			ContainSubstring("no-such-archive"), ContainSubstring("set spec.database.version")))
+			ContainSubstring("no-such-archive"), ContainSubstring("Set spec.database.version")))
 	})
 
 	DescribeTable("reports a time that the archive does not have", func(ctx SpecContext, offset time.Duration) {
 		at := time.Now().Add(offset).UTC().Format(time.RFC3339)
 		applyCopy(ctx, archiveOf(ctx, shop), at)
-		Expect(duplicate.await(ctx, "DatabaseReady", "RestoreFailed").Message).To(ContainSubstring("the time is after a backup and before the last archived transaction"))
+		Expect(duplicate.await(ctx, "DatabaseReady", "RestoreFailed").Message).
+			To(ContainSubstring("time must be after a backup and before the last archived transaction"))
 	}, Entry("before the first backup", -24*time.Hour), Entry("after the last transaction", time.Duration(0)))
 
 	It("restores a copy as of a time, once the spec is corrected", func(ctx SpecContext) {

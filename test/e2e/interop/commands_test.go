@@ -20,7 +20,7 @@ import (
 const (
 	// untilStopped is a command that says when it has started, and when it is told to stop.
 	untilStopped = `sh -c 'trap "exit 0" TERM; echo started; sleep 600 & wait'`
-	nothingRuns  = "is deleted, and nothing of it runs"
+	nothingRuns  = "The command is no longer running"
 	// checksum is a query over all rows of the orders.
 	checksum = `select count(*), md5(string_agg(o::text, '' order by id)) from orders o`
 )
@@ -126,7 +126,7 @@ insert into orders select i, repeat(md5(i::text), 4) || E'\t\nü', sha256(i::tex
 END`)
 		alice.succeed(ctx, "kubectl terdut dump shop >shop.sql && wc -c shop.sql")
 		Expect(alice.fail(ctx, 1, "head -c 9000000 shop.sql | kubectl terdut psql staging -- --single-transaction --quiet")).
-			To(ContainSubstring("a dump that ends early"))
+			To(ContainSubstring("the input is a truncated dump"))
 		Expect(staging.sql(ctx, "select to_regclass('orders') is null")).To(Equal("t"))
 
 		alice.succeed(ctx, "kubectl terdut dump shop | kubectl terdut psql staging -- --single-transaction --quiet")
@@ -191,9 +191,9 @@ END`)
 		train.cut()
 		vanishing.Kill()
 		script.end(ctx, 1)
-		Expect(script.text()).To(And(ContainSubstring("the connection to the pod broke"), ContainSubstring("The cluster stops it within")))
+		Expect(script.text()).To(And(ContainSubstring("the connection to the pod broke"), ContainSubstring("Kubernetes will stop it within")))
 		command.end(ctx, 1)
-		Expect(command.text()).To(And(ContainSubstring("the connection to the"), ContainSubstring("The cluster stops it within")))
+		Expect(command.text()).To(And(ContainSubstring("the connection to the"), ContainSubstring("Kubernetes will stop it within")))
 		Expect(slowReader.end(ctx, 0)).To(ContainSubstring("database dump complete"))
 		Expect(slowScript.end(ctx, 0)).To(HaveSuffix("whole\n"))
 
@@ -258,9 +258,11 @@ END`)
 		shop.patch(ctx, `{"suspended":true}`)
 		command.end(ctx, 1)
 		Expect(command.text()).To(And(ContainSubstring("shop is suspended"), ContainSubstring(nothingRuns)))
-		for _, words := range []string{"run shop -- sh", "psql shop", "dump shop", "restart shop"} {
+		for _, words := range []string{"run shop -- sh", "psql shop", "dump shop"} {
 			Expect(alice.fail(ctx, 1, "kubectl terdut "+words)).To(ContainSubstring("shop is suspended"))
 		}
+		Expect(alice.fail(ctx, 1, "kubectl terdut restart shop")).
+			To(ContainSubstring("shop has no pods to restart because it is suspended"))
 		expectNothingLeft(ctx)
 	})
 
@@ -287,7 +289,7 @@ END`)
 		Eventually(ctx, released.get).Should(HaveField("Status.Revision", And(
 			HaveField("Wanted", int64(2)), HaveField("NewPods", int32(1)))))
 		Expect(user.succeed(ctx, `kubectl terdut run shop -- sh -c 'echo $VERSION'`)).To(Equal("1\n"))
-		Expect(user.fail(ctx, 1, "kubectl terdut restart shop")).To(ContainSubstring("a restart would not reach them"))
+		Expect(user.fail(ctx, 1, "kubectl terdut restart shop")).To(ContainSubstring("a restart would not affect the old pods"))
 	})
 
 	It("runs a command in a sandbox, as its owner", func(ctx SpecContext) {

@@ -144,7 +144,7 @@ var _ = Describe("restic", Label("files"), Ordered, ContinueOnFailure, func() {
 		Expect(gitea.await(ctx, "VolumeReady", "DataLost").Message).To(ContainSubstring("spec.volume.restore: {repository: " + last + "}"))
 
 		gitea.patch(ctx, `{"volume":{"restore":{"repository":"gitea-misspelled"}}}`)
-		Expect(gitea.await(ctx, "VolumeReady", "RestoreFailed").Message).To(ContainSubstring("no such repository"))
+		Expect(gitea.await(ctx, "VolumeReady", "RestoreFailed").Message).To(ContainSubstring("repository does not exist"))
 		Expect(gitea.pods(ctx, "gitea")).To(BeEmpty())
 		gitea.patch(ctx, `{"volume":{"restore":{"repository":"`+last+`"}}}`)
 		gitea.await(ctx, "Ready", "Ready")

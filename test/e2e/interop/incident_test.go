@@ -55,12 +55,12 @@ var _ = Describe("In an incident", Label("incident"), func() {
 		cluster.AwaitRollout(ctx, shop.namespace, "deployment/shop")
 		Expect(shop.workloadPods(ctx)).To(HaveEach(runVersion(fixedVersion)))
 		alice.succeed(ctx, "kubectl terdut resume shop")
-		Expect(alice.succeed(ctx, rollBack)).To(ContainSubstring("Revision 1 serves"))
+		Expect(alice.succeed(ctx, rollBack)).To(ContainSubstring("Revision 1 is running, and all its pods are ready"))
 		Expect(shop.workloadPods(ctx)).To(HaveEach(runVersion(goodVersion)))
 
 		By("forcing it out again during the rollback")
 		alice.succeed(ctx, force)
-		Expect(alice.succeed(ctx, rollBack)).To(ContainSubstring("Revision 1 serves"))
+		Expect(alice.succeed(ctx, rollBack)).To(ContainSubstring("Revision 1 is running, and all its pods are ready"))
 		Expect(shop.podSpec(ctx).Containers[0].Image).To(HaveSuffix(goodVersion))
 		shop.awaitPods(ctx, goodVersion)
 
@@ -128,7 +128,7 @@ var _ = Describe("In an incident", Label("incident"), func() {
 
 		shop.apply(ctx, oldSchemaVersion)
 		status := alice.succeed(ctx, awaitReady)
-		Expect(status).To(ContainSubstring("warning: the revert goes ahead"))
+		Expect(status).To(ContainSubstring("warning: the older image is rolled out although its migration exited with an error"))
 		Expect(shop.workloadPods(ctx)).To(HaveEach(runVersion(oldSchemaVersion)))
 		Expect(shop.sql(ctx, currentSchema)).To(Equal("2"))
 		Expect(alice.succeed(ctx, "kubectl terdut history shop")).To(MatchRegexp(`(?m)^3 .* Tolerated .* running, wanted `))
@@ -158,7 +158,7 @@ var _ = Describe("In an incident", Label("incident"), func() {
 		Eventually(ctx, shop.sql).WithArguments(waiting).Should(Equal("AccessExclusiveLock\nAccessShareLock"),
 			"the migration waits for the reader, and requests wait for the migration")
 		output := alice.succeed(ctx, "kubectl terdut rollback shop")
-		command := regexp.MustCompile(`To stop it: (kubectl .*)\n$`).FindStringSubmatch(output)
+		command := regexp.MustCompile(`To stop the migration, run (kubectl .*)\n$`).FindStringSubmatch(output)
 		Expect(command).NotTo(BeEmpty(), "the last line has no command")
 
 		stopped := time.Now()
@@ -168,7 +168,7 @@ var _ = Describe("In an incident", Label("incident"), func() {
 		stop.end(ctx, 0)
 
 		shop.await(ctx, "Stalled", "RolledBack")
-		Expect(alice.succeed(ctx, rollBack)).To(HaveSuffix("Revision 1 serves: all its pods are ready.\n"))
+		Expect(alice.succeed(ctx, rollBack)).To(HaveSuffix("Revision 1 is running, and all its pods are ready.\n"))
 		Expect(shop.sql(ctx, readers)).To(Equal("1"), "the reader still has its lock")
 		Expect(shop.sql(ctx, waiting)).To(BeEmpty())
 		Expect(shop.sql(ctx, currentSchema)).To(Equal("1"))
@@ -222,13 +222,13 @@ var _ = Describe("In an incident", Label("incident"), func() {
 				HaveField("Type", condition), HaveField("Reason", reason), HaveField("Message", ContainSubstring(cause))))))
 		}
 		shop.apply(ctx, goodVersion)
-		awaitCause("WorkloadReady", "RolloutInProgress", "has not passed its health check, GET /ready on port 8080")
-		awaitCause("WorkersReady", "CrashLooping", "ran out of memory (OOMKilled): give it more than its limit of 48Mi")
+		awaitCause("WorkloadReady", "RolloutInProgress", "has not passed its health check (GET /ready on port 8080)")
+		awaitCause("WorkersReady", "CrashLooping", "ran out of memory (OOMKilled). Raise its memory limit of 48Mi")
 		alice.fail(ctx, 2, "kubectl terdut status shop")
 
 		shop.patch(ctx, `{"workers": [{"name": "mail", "command": ["/missing"]}]}`)
-		awaitCause("WorkersReady", "PodConfigInvalid", "could not be started: check its command")
-		awaitCause("JobsReady", "JobFailed", "could not be started: check its command")
+		awaitCause("WorkersReady", "PodConfigInvalid", "could not be started. Check its command")
+		awaitCause("JobsReady", "JobFailed", "could not be started. Check its command")
 		alice.fail(ctx, 2, "kubectl terdut status shop")
 
 		shop.patch(ctx, `{"workload": {"env": null}, "workers": [{"name": "mail", "args": ["mail"]}], "jobs": null}`)

@@ -253,7 +253,7 @@ func describeSandbox() {
 	It("resolves names, reaches no neighbour, and is not opened by allowFrom", func(ctx SpecContext) {
 		payments.patch(ctx, `{"network":{"allowFrom":[{"application":"billing","namespace":"finance"},`+
 			`{"application":"web","namespace":"tend-app-other"}]}}`)
-		Expect(payments.await(ctx, "NetworkReady", "Ready").Message).To(ContainSubstring("the perimeter of the sandbox applies"))
+		Expect(payments.await(ctx, "NetworkReady", "Ready").Message).To(ContainSubstring("the sandbox's own NetworkPolicies apply"))
 		expectConnections(ctx, targets,
 			processIn(namespace, "payments-api", "").reaching("workload", "db:5432"),
 			processIn("tend-app-other", "web", " (allowFrom)").reaching("other sandbox"),

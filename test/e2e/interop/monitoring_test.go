@@ -73,7 +73,8 @@ var _ = Describe("The Prometheus operator", Label("monitoring"), Ordered, Contin
 		for _, app := range []application{shop, silent, dotted} {
 			app.await(ctx, "Ready", "Ready")
 		}
-		Expect(silent.await(ctx, "MonitoringReady", "Ready").Message).To(ContainSubstring("silent.example.org from outside: ask the platform team"))
+		Expect(silent.await(ctx, "MonitoringReady", "Ready").Message).
+			To(ContainSubstring("no external probe checks silent.example.org. Ask the platform team"))
 		for _, expression := range []string{
 			`count(up{namespace="monitoring",job="shop"} == 1) == 2`,
 			`cnpg_collector_up{namespace="monitoring"} == 1`,

@@ -74,7 +74,7 @@ var _ = Describe("Backups that move", Label("moves"), Ordered, ContinueOnFailure
 			HaveField("Status.Volume.Repository", Not(Equal(before.Volume.Repository)))))
 		Expect(alice.succeed(ctx, "kubectl terdut backup shop --list")).To(And(
 			MatchRegexp("%s +earlier ", before.Database.Archive), MatchRegexp("%s +earlier ", before.Volume.Repository),
-			ContainSubstring("current place")))
+			ContainSubstring("current backup location")))
 		writeRows(ctx, shop)
 		switchWAL(ctx, shop)
 

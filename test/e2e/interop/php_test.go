@@ -72,9 +72,9 @@ var _ = Describe("nginx before php-fpm", Label("routing"), Ordered, ContinueOnFa
 	It("becomes an Ingress with its own certificate and an HTTPRoute again, and loses no request", func(ctx SpecContext) {
 		finish := php.startRequests(ctx, "route-change")
 		php.patch(ctx, `{"route":{"ingressClass":"misspelt","certificateIssuer":"acme","timeout":"1s"}}`)
-		Expect(php.await(ctx, "RouteReady", "RouteNotAccepted").Message).To(ContainSubstring("HTTPRoute php stays"))
+		Expect(php.await(ctx, "RouteReady", "RouteNotAccepted").Message).To(ContainSubstring("HTTPRoute php is kept"))
 		php.patch(ctx, `{"route":{"ingressClass":"traefik"}}`)
-		Expect(php.await(ctx, "RouteReady", "CertificateMissing").Message).To(ContainSubstring("HTTPRoute php stays"))
+		Expect(php.await(ctx, "RouteReady", "CertificateMissing").Message).To(ContainSubstring("HTTPRoute php is kept"))
 
 		// This is what cert-manager would do.
 		cluster.Kubectl(ctx, "create secret tls php.route.tls --cert", certificate, "--key", key, "-n", php.namespace)

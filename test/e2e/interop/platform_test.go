@@ -123,7 +123,7 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 	It("pages the team with a test alert, which resolves by itself", func(ctx SpecContext) {
 		member := reader.shells[page.Member]
 		member.fail(ctx, 1, "kubectl auth can-i patch prometheusrules")
-		Expect(reader.shells[page.Administrator].fail(ctx, 1, "kubectl terdut test-alert -n oncall ntfy")).To(ContainSubstring("add onCall"))
+		Expect(reader.shells[page.Administrator].fail(ctx, 1, "kubectl terdut test-alert -n oncall ntfy")).To(ContainSubstring("Add onCall"))
 		reader.followUntil(ctx, "test-alert")
 		Expect(reader.steps).To(BeEmpty(), "the page has further commands")
 

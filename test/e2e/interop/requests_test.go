@@ -85,7 +85,7 @@ var _ = Describe("kubectl terdut backup", Label("commands", "requests"), Ordered
 		interrupted.await(ctx, "database: ")
 		interrupted.Interrupt()
 		interrupted.end(ctx, 130)
-		Expect(interrupted.text()).To(ContainSubstring("goes on"))
+		Expect(interrupted.text()).To(ContainSubstring("continues in the background"))
 		Expect(alice.succeed(ctx, "kubectl terdut status shop || true")).To(ContainSubstring("backup requested"))
 		Eventually(ctx, shop.get).Should(HaveField("Status.Backup.CompletionTime", Not(BeNil())))
 		Expect(shop.get(ctx).Status.Backup.Volume.Phase).To(Equal("Succeeded"))
@@ -105,7 +105,7 @@ var _ = Describe("kubectl terdut backup", Label("commands", "requests"), Ordered
 		setPassword(ctx, "wrong")
 		apply(ctx, "second", regexp.MustCompile(`backup: \d{8}T`).ReplaceAllString(blocks, "backup: 20200101T"))
 		Expect(alice.fail(ctx, 1, "kubectl terdut backup shop --timeout 5m")).To(And(
-			ContainSubstring("the database is backed up"), ContainSubstring("the password in Secret restic"), Not(ContainSubstring("restore:"))))
+			ContainSubstring("the database was backed up"), ContainSubstring("the password in Secret restic"), Not(ContainSubstring("restore:"))))
 		const advice = "kubectl terdut reconcile -n requests application/second"
 		Expect(second.await(ctx, "VolumeReady", "RestoreFailed").Message).To(HaveSuffix(advice))
 		Expect(second.await(ctx, "DatabaseReady", "RestoreFailed").Message).To(HaveSuffix(advice))

@@ -49,7 +49,8 @@ var _ = Describe("kubectl terdut restore", Label("restore"), Ordered, ContinueOn
 
 	It("refuses a time that it cannot restore, and creates nothing", func(ctx SpecContext) {
 		for _, at := range []string{"24h", "2999-01-01T00:00:00Z", "2026-12-20T14:01:00"} {
-			Expect(alice.fail(ctx, 1, "kubectl terdut restore shop --time "+at)).To(ContainSubstring("can be restored from"))
+			Expect(alice.fail(ctx, 1, "kubectl terdut restore shop --time "+at)).
+				To(ContainSubstring("can be restored to any time between"))
 		}
 		Expect(cluster.Kubectl(ctx, "get sapp -o jsonpath={.items[*].metadata.name} -n", namespace)).To(Equal("shop"))
 		Expect(shop.get(ctx).Status.Backup).To(BeNil())

@@ -56,7 +56,8 @@ func rollBackUnder(ctx context.Context, tool gitOpsTool, shop releasedShop) {
 	tool.awaitFailed(ctx)
 	Expect(shop.table(ctx)).To(MatchRegexp(`shop +False +RolloutFailed .* 2 +1 +example.com/shop:1.0 +1 +2`))
 	Expect(shop.plugin(ctx, "history")).To(MatchRegexp(`(?m)^1 .* running +-\n2 .* never fully +wanted, failed +image`))
-	Expect(shop.plugin(ctx, "rollback")).To(And(ContainSubstring("returns to revision 1"), ContainSubstring("migration of revision 2")))
+	Expect(shop.plugin(ctx, "rollback")).To(And(
+		ContainSubstring("is rolling back to revision 1"), ContainSubstring("migration of the later revision 2")))
 	shop.await(ctx, "Stalled", "RolledBack")
 	Expect(shop.awaitPods(ctx, goodVersion)).To(ConsistOf(pods))
 	shop.table(ctx)

@@ -127,7 +127,7 @@ func describeSharedRoute(kind routeKind) {
 		Expect(api.get(ctx).Status.URL).To(Equal(origin + "/api"))
 		for _, app := range []application{shop.application, api} {
 			Eventually(ctx, func() string { return app.await(ctx, "RouteReady", "Ready").Message }).
-				ShouldNot(ContainSubstring(hostname + " too"))
+				ShouldNot(ContainSubstring("also has a route for " + hostname))
 		}
 	})
 
@@ -144,7 +144,7 @@ func describeSharedRoute(kind routeKind) {
 	// Traefik drops the route. The request goes to the owner of /, which does not know the path.
 	It("opens nothing when the Middleware is missing", func(ctx SpecContext) {
 		protect(ctx, "late")
-		Expect(api.await(ctx, "RouteReady", "Ready").Message).To(ContainSubstring("are not checked"))
+		Expect(api.await(ctx, "RouteReady", "Ready").Message).To(ContainSubstring("cannot verify spec.route."))
 		Eventually(ctx, statusOfAPI).Should(Equal(http.StatusNotFound))
 		for range 50 {
 			Expect(statusOfAPI()).To(Equal(http.StatusNotFound))

@@ -53,8 +53,8 @@ var _ = Describe("Tekton", Label("tekton"), Ordered, func() {
 		Expect(run(ctx, name, "{name: "+pipeline+"}", attest)).To(Equal(end))
 		Expect(app.await(ctx, haveCondition(tend.ConditionBuild, reason, name))).To(And(haveCondition(tend.ConditionBuild, reason, why), haveBuild("by-name")))
 	},
-		Entry("another pipeline", "foreign", "other", "true", "Succeeded", tend.ReasonRunIgnored, `lacks "other"`),
-		Entry("a failed task", "broken", "app", "false", "Failed", tend.ReasonRunIgnored, "it has failed"),
+		Entry("another pipeline", "foreign", "other", "true", "Succeeded", tend.ReasonRunIgnored, `pipeline "other" is not listed`),
+		Entry("a failed task", "broken", "app", "false", "Failed", tend.ReasonRunIgnored, "because it failed"),
 		Entry("a skipped task", "skipped", "app", "skip", "Completed", tend.ReasonResultsMissing, "attestation-digest"),
 	)
 

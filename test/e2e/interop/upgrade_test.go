@@ -100,7 +100,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 		Expect(os.WriteFile(manifest, []byte(cluster.Read(testdata+"shop.yaml")+"  "+vectorDatabase("18")), 0o600)).To(Succeed())
 		output, err := cluster.Run(exec.CommandContext(ctx, "go", "run", "./cmd/kubectl-terdut", "plan", "-n", namespace, "-f", manifest))
 		cluster.Progressf("$ kubectl terdut plan -n %s -f shop.yaml\n%s", namespace, output)
-		Expect(output, err).To(ContainSubstring("stops the database"))
+		Expect(output, err).To(ContainSubstring("The database is down until its data is converted"))
 	})
 
 	It("keeps all rows and the index of the vectors", func(ctx SpecContext) {
