@@ -16,8 +16,8 @@ func TestRequestsWithoutAnOperator(t *testing.T) {
 	g := NewWithT(t)
 	c := clustertest.New(t).WithCRDs().Put(readyShop, readySource)
 	for args, want := range map[string]string{
-		"rotate tsrc/shop": "TerdutAlertSource payments/shop: a new key is requested.\n",
-		"reconcile shop":   "Application payments/shop: a reconcile is requested.\n",
+		"rotate tsrc/shop": "TerdutAlertSource payments/shop: requested a new key.\n",
+		"reconcile shop":   "Application payments/shop: requested a reconcile.\n",
 	} {
 		stdout, _, err := executeIn(t, c, args)
 		g.Expect(stdout, err).To(HavePrefix(want))
@@ -28,7 +28,7 @@ func TestRequestsWithoutAnOperator(t *testing.T) {
 	stdout, _, err := executeIn(t, c, "status")
 	g.Expect(stdout, err).To(And(ContainSubstring("Ready (rotate requested)"), ContainSubstring("Ready (reconcile requested)")))
 	stdout, _, _ = executeIn(t, c, "doctor -A")
-	g.Expect(stdout).To(ContainSubstring("a new key is requested, and the operator has not made it"))
+	g.Expect(stdout).To(ContainSubstring("a key rotation was requested, but the operator has not created the new key"))
 }
 
 func TestRequestsWaitForTheAnswer(t *testing.T) {
@@ -37,9 +37,9 @@ func TestRequestsWaitForTheAnswer(t *testing.T) {
 		kind                   *resource.Kind
 		status, wantedSentence string
 	}{
-		{resource.Rotate, resource.Source, "rotated: %q", "has a new webhook key; the old one works for 1h"},
-		{resource.Rotate, resource.Server, "credentials: {rotated: %q}", "has a new API key"},
-		{resource.Reconcile, resource.App, "reconciled: %q, conditions: [{type: Ready, status: 'True'}]", "is reconciled, and ready"},
+		{resource.Rotate, resource.Source, "rotated: %q", "now has a new webhook key; the old key remains valid for 1h"},
+		{resource.Rotate, resource.Server, "credentials: {rotated: %q}", "now has a new API key"},
+		{resource.Reconcile, resource.App, "reconciled: %q, conditions: [{type: Ready, status: 'True'}]", "was reconciled and is ready"},
 	} {
 		g := NewWithT(t)
 		o := c.kind.Object("payments", "a")
@@ -64,8 +64,8 @@ func TestPauseAndResume(t *testing.T) {
 		{"pause shop -o xml", "use json or yaml"},
 		{"resume shop", "shop was not paused"},
 		{"pause sapp shop", "shop is paused"},
-		{"reconcile shop", "But it is paused"},
-		{"reconcile shop --wait", "has the request, but it is paused"},
+		{"reconcile shop", "will not change yet because it is paused"},
+		{"reconcile shop --wait", "the request was recorded on Application payments/shop, but it is paused"},
 		{"resume shop", "shop is resumed"},
 		{"resume shop -o json", `"kind": "Application"`},
 	} {

@@ -11,10 +11,10 @@ func TestApplicationName(t *testing.T) {
 		"Shop":             "shop",
 		"sapp/shop":        "shop",
 		"application shop": "shop",
-		"":                 "name an Application, such as shop: see --help",
-		"tsrv/terdut":      "this command is not for a TerdutServer: name an Application",
-		"shop bash":        `"shop bash" is more than the name of one Application`,
-		"sapp/shop ls /":   `"sapp/shop ls /" is more than the name of one Application`,
+		"":                 "specify the name of an Application, such as shop. See --help",
+		"tsrv/terdut":      "this command does not support a TerdutServer. Specify an Application",
+		"shop bash":        `expected the name of one Application, but got "shop bash"`,
+		"sapp/shop ls /":   `expected the name of one Application, but got "sapp/shop ls /"`,
 	} {
 		got, err := applicationName(strings.Fields(args))
 		if err != nil {

@@ -52,7 +52,7 @@ func TestCheckServerByURL(t *testing.T) {
 
 	t.Setenv(keyVariable, "")
 	for _, c := range []struct{ args, input, want string }{
-		{withKey, "y", "name a TerdutServer, or use --url"},
+		{withKey, "y", "specify the name of a TerdutServer, or use --url"},
 		{trusted, "y", "set TERDUT_API_KEY"},
 		{trusted + withKey, "", "nothing was sent"},
 		{trusted + withKey, "no\n", "nothing was sent"},
@@ -66,7 +66,8 @@ func TestCheckServerByURL(t *testing.T) {
 		g.Expect(run(c.args, c.input)).Error().To(gomega.MatchError(gomega.ContainSubstring(c.want)))
 	}
 	g.Expect(server.Calls("GET")).To(gomega.BeEmpty())
-	g.Expect(run(trusted+" --key-file "+file("wrong"), "y")).Error().To(gomega.MatchError(gomega.ContainSubstring("answers 401 to the key")))
+	g.Expect(run(trusted+" --key-file "+file("wrong"), "y")).Error().
+		To(gomega.MatchError(gomega.ContainSubstring("rejected the API key with status 401")))
 	g.Expect(server.Writes()).To(gomega.BeEmpty())
 
 	g.Expect(run(trusted+withKey, "y\n")).To(gomega.ContainSubstring(" 0 differ"))

@@ -47,8 +47,8 @@ func TestExportSaysWhatAdoptionNeeds(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(stderr).To(And(
 		ContainSubstring("run kubectl terdut check-server --url "+address),
-		Not(ContainSubstring("does not know")),
-		ContainSubstring("spec.allowedTeams.adopt of TerdutServer oncall/terdut names the namespace payments"),
+		Not(ContainSubstring("does not recognize")),
+		ContainSubstring("spec.allowedTeams.adopt of TerdutServer oncall/terdut includes the namespace payments"),
 		ContainSubstring("warning: TerdutAlertSource payments/payments-prod needs the URL and key"),
 		ContainSubstring("kubectl -n payments create secret generic payments-prod-existing-key --from-literal=url=URL --from-literal=key=KEY"),
 	))
@@ -56,10 +56,10 @@ func TestExportSaysWhatAdoptionNeeds(t *testing.T) {
 	g.Expect(list.UnmarshalJSON([]byte(stdout))).To(Succeed())
 	g.Expect(list.Items).To(HaveLen(2))
 	g.Expect(resource.Text(&list.Items[1], "spec", "existingKeySecretRef", "name")).To(Equal("payments-prod-existing-key"))
-	g.Expect(stderr).NotTo(ContainSubstring("the namespace default"))
+	g.Expect(stderr).NotTo(ContainSubstring(`the namespace "default"`))
 
 	_, stderr, err = execute("export --server terdut --url " + address)
-	g.Expect(stderr, err).To(ContainSubstring("warning: the manifests have the namespace default"))
+	g.Expect(stderr, err).To(ContainSubstring(`warning: the manifests use the namespace "default"`))
 }
 
 func TestIncompleteExportPrintsTheRestAndFails(t *testing.T) {
@@ -67,7 +67,7 @@ func TestIncompleteExportPrintsTheRestAndFails(t *testing.T) {
 	server, address := serverToExport(t)
 	server.SetFault(refserver.On(wire.ListIntegrations, respondWith(`[{"id": 1, "name": "prod"}]`)))
 	stdout, _, err := execute("export --server terdut --url " + address)
-	g.Expect(err).To(MatchError(ContainSubstring(`the integration "prod" of team payments is left out`)))
+	g.Expect(err).To(MatchError(ContainSubstring(`the integration "prod" of team payments was not exported`)))
 	g.Expect(stdout).To(And(ContainSubstring("kind: TerdutTeam"), Not(ContainSubstring("kind: TerdutAlertSource"))))
 }
 
@@ -75,5 +75,5 @@ func TestExportNamesTheCheckForAnUnexpectedAnswer(t *testing.T) {
 	server, address := serverToExport(t)
 	server.SetFault(refserver.On(wire.ListDeadmanSwitches, respondWith(`[{"id": 1, "other": "watchdog"}]`)))
 	_, _, err := execute("export --server terdut --url " + address)
-	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("see what differs with kubectl terdut check-server")))
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("differs from the expected API with kubectl terdut check-server")))
 }

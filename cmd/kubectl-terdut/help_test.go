@@ -22,24 +22,24 @@ func TestHelpHasGroups(t *testing.T) {
 // TestMisuse wants advice that works for the command that was typed.
 func TestMisuse(t *testing.T) {
 	for args, want := range map[string]string{
-		"rotate alertmanager": `"alertmanager" needs its kind: write tsrc/alertmanager for an alert source, ` +
+		"rotate alertmanager": `"alertmanager" does not include a kind. Use tsrc/alertmanager for an alert source, ` +
 			`or tsrv/alertmanager for a server`,
-		"rotate sapp/shop":        "an Application has no key: use TerdutServer or TerdutAlertSource",
-		"history tapp/shop":       "this command is not for an App: name an Application",
-		"rollback shop 1":         "name the revision with --to, as in: kubectl terdut rollback shop --to 1",
-		"rollback sapp shop 1":    "name the revision with --to, as in: kubectl terdut rollback sapp shop --to 1",
-		"render shop.yaml":        `render takes no argument such as "shop.yaml": name a file with -f, or a kustomization with -k`,
-		"plan shop.yaml":          `plan takes no argument such as "shop.yaml": name a file with -f, or a kustomization with -k`,
-		"doctor payments":         `doctor takes no argument such as "payments": name a namespace with -n`,
-		"export terdut":           `export takes no argument such as "terdut": name the server with --url and --server`,
-		"version shop":            `version takes no argument such as "shop": leave it out`,
-		"restart shop -o json":    "restart has no --output: leave it out",
-		"logs shop -o wide":       "logs has no --output: leave it out",
-		"test-alert shop -o json": "test-alert has no --output: leave it out",
-		"psql shop -o rows.txt":   "psql has no --output: put the options of a program after --",
-		"logs shop mail":          `"shop mail" is more than the name of one Application: see --help`,
-		"run shop bash":           `"shop bash" is more than the name of one Application: put a command or its options after --`,
-		"run sapp/shop ls /":      `"sapp/shop ls /" is more than the name of one Application: put a command or its options after --`,
+		"rotate sapp/shop":        "an Application has no key to rotate. Specify a TerdutServer or a TerdutAlertSource",
+		"history tapp/shop":       "this command does not support an App. Specify an Application",
+		"rollback shop 1":         "specify the revision with --to, as in: kubectl terdut rollback shop --to 1",
+		"rollback sapp shop 1":    "specify the revision with --to, as in: kubectl terdut rollback sapp shop --to 1",
+		"render shop.yaml":        `render does not accept arguments, but got "shop.yaml": specify a file with -f, or a kustomization with -k`,
+		"plan shop.yaml":          `plan does not accept arguments, but got "shop.yaml": specify a file with -f, or a kustomization with -k`,
+		"doctor payments":         `doctor does not accept arguments, but got "payments": specify a namespace with -n`,
+		"export terdut":           `export does not accept arguments, but got "terdut": specify the server with --url and --server`,
+		"version shop":            `version does not accept arguments, but got "shop": remove the argument`,
+		"restart shop -o json":    "restart does not support --output: remove the flag",
+		"logs shop -o wide":       "logs does not support --output: remove the flag",
+		"test-alert shop -o json": "test-alert does not support --output: remove the flag",
+		"psql shop -o rows.txt":   "psql does not support --output: to pass options to the program in the pod, put them after --",
+		"logs shop mail":          `expected the name of one Application, but got "shop mail": see --help`,
+		"run shop bash":           `expected the name of one Application, but got "shop bash": put a command or its options after --`,
+		"run sapp/shop ls /":      `expected the name of one Application, but got "sapp/shop ls /": put a command or its options after --`,
 	} {
 		_, _, err := executeIn(t, clustertest.New(t), args)
 		NewWithT(t).Expect(err).To(HaveOccurred(), args)
@@ -73,7 +73,7 @@ func TestCompletionOfFlags(t *testing.T) {
 
 func TestUnansweredAddressIsWhole(t *testing.T) {
 	err := &url.Error{Op: "Get", URL: "https://api.prod.example.com:6443/apis?timeout=32s", Err: os.ErrDeadlineExceeded}
-	NewWithT(t).Expect(explain(err)).To(HavePrefix("no answer from https://api.prod.example.com:6443: check"))
+	NewWithT(t).Expect(explain(err)).To(HavePrefix("no response from https://api.prod.example.com:6443: check"))
 }
 
 func TestNamesOfOtherToolsGetASuggestion(t *testing.T) {

@@ -73,26 +73,26 @@ func TestWarnings(t *testing.T) {
 	for name, c := range map[string]struct{ text, want string }{
 		"an empty block": {
 			app + "  database:\n    # size: small\n",
-			"a.yaml:8: Application shop: spec.database has nothing under it, and counts as absent: write `database: {}`, or remove the line",
+			"a.yaml:8: Application shop: spec.database has no value, so it is treated as not set. Either write `database: {}`, or remove the line",
 		},
 		"one with required fields": {
 			app + "  onCall: {teamRef: ~}\n",
-			"a.yaml:8: Application shop: spec.onCall.teamRef has nothing under it, and counts as absent: set name, or remove the line",
+			"a.yaml:8: Application shop: spec.onCall.teamRef has no value, so it is treated as not set. Either set name, or remove the line",
 		},
-		"one in a list":       {app + "  workers:\n  - name: mail\n    healthCheck:\n", "a.yaml:10: Application shop: spec.workers[0].healthCheck has nothing"},
-		"one by a merge key":  {app + "  <<: {cache: null}\n", "a.yaml:8: Application shop: spec.cache has nothing"},
-		"one in a later file": {"# a\r\n---\r\n" + app + "  queue:\n", "a.yaml:10: Application shop: spec.queue has nothing"},
-		"a missing separator": {app + app, "a.yaml:8: a second object begins here, and replaces the one on line 1: put --- before it"},
-		"a repeated key":      {app + "  workload: {image: b}\n", `a.yaml:8: the key "workload" replaces the one on line 7: merge the two`},
-		"a repeated object":   {app + "---\n" + app, "a.yaml:9: Application shop is also at a.yaml:1, and replaces it: remove or rename one"},
+		"one in a list":       {app + "  workers:\n  - name: mail\n    healthCheck:\n", "a.yaml:10: Application shop: spec.workers[0].healthCheck has no value"},
+		"one by a merge key":  {app + "  <<: {cache: null}\n", "a.yaml:8: Application shop: spec.cache has no value"},
+		"one in a later file": {"# a\r\n---\r\n" + app + "  queue:\n", "a.yaml:10: Application shop: spec.queue has no value"},
+		"a missing separator": {app + app, "a.yaml:8: a second object begins here and replaces the one on line 1. Separate the objects with ---"},
+		"a repeated key":      {app + "  workload: {image: b}\n", `a.yaml:8: the duplicate key "workload" replaces the one on line 7. Merge the two`},
+		"a repeated object":   {app + "---\n" + app, "a.yaml:9: Application shop replaces the object with the same name at a.yaml:1. Remove or rename one"},
 		"a wrong group": {
 			app + "---\n" + foreign("platform.steward.io/v1alpha1"),
-			`a.yaml:9: Application shop is skipped, because its apiVersion is "platform.steward.io/v1alpha1": write platform.steward.sh/v1alpha1`,
+			`a.yaml:9: Application shop is skipped because its apiVersion is "platform.steward.io/v1alpha1". Change it to platform.steward.sh/v1alpha1`,
 		},
 		"no group":        {app + "---\n" + foreign("v1alpha1"), "a.yaml:9: Application shop is skipped"},
-		"a Windows path":  {shop + `  workload: {image: a, files: {'C:\a.ini': b}}`, `a.yaml:7: Application shop: spec.workload.files: C:\a.ini is no absolute`},
-		"a relative path": {shop + "  workload: {image: a, files: {a.ini: b}}", "a.yaml:7: Application shop: spec.workload.files: a.ini is no absolute"},
-		"bare CR":         {strings.ReplaceAll(app+"---\n"+app, "\n", "\r"), "a.yaml:9: this document is not read"},
+		"a Windows path":  {shop + `  workload: {image: a, files: {'C:\a.ini': b}}`, `a.yaml:7: Application shop: spec.workload.files: C:\a.ini is not an absolute`},
+		"a relative path": {shop + "  workload: {image: a, files: {a.ini: b}}", "a.yaml:7: Application shop: spec.workload.files: a.ini is not an absolute"},
+		"bare CR":         {strings.ReplaceAll(app+"---\n"+app, "\n", "\r"), "a.yaml:9: this YAML document is ignored"},
 
 		"blocks that are meant":      {shop + "  workload:\n    image: a\n    resources:\n    env:\n    files: {/a: b}\n  database: {}\n", ""},
 		"a merge that is overridden": {app + "  <<: {cache: null}\n  cache: {}\n", ""},
@@ -111,7 +111,7 @@ func TestWarnings(t *testing.T) {
 		})
 	}
 	built := warningsOf(t, "-k .", map[string]string{"a.yaml": app + "  database:\n", "kustomization.yaml": "resources: [a.yaml]"})
-	NewWithT(t).Expect(built).To(ConsistOf(HavePrefix(".: Application shop: spec.database has nothing under it")))
+	NewWithT(t).Expect(built).To(ConsistOf(HavePrefix(".: Application shop: spec.database has no value")))
 }
 
 // TestAliasesCountForTheLimit has small files that would expand to gigabytes.
@@ -130,7 +130,7 @@ func TestAliasesCountForTheLimit(t *testing.T) {
 		web := httptest.NewServer(http.FileServer(http.Dir(".")))
 		for _, command := range []string{"render -f a.yaml", "render -k .", "render -f " + web.URL + "/a.yaml", "import-values a.yaml"} {
 			_, _, err := execute(command)
-			NewWithT(t).Expect(err).To(MatchError(ContainSubstring("a.yaml: its aliases expand to more than 32 MiB")), "%s: %s", name, command)
+			NewWithT(t).Expect(err).To(MatchError(ContainSubstring("a.yaml: the YAML aliases expand to more than 32 MiB")), "%s: %s", name, command)
 		}
 		web.Close()
 	}
@@ -168,14 +168,14 @@ func TestRepeatedMonitoringLabelsAddUp(t *testing.T) {
 func TestLoneAppWithAWrongGroup(t *testing.T) {
 	inDirectory(t, map[string]string{"a.yaml": "{apiVersion: tend.io/v1alpha1, kind: App, metadata: {name: a}}"})
 	_, _, err := execute("render -f a.yaml")
-	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("write apiVersion: tendtech.io/v1alpha1")))
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("set apiVersion: tendtech.io/v1alpha1")))
 }
 
 func TestNoteForARuleThatDependsOnTheSchedule(t *testing.T) {
 	inDirectory(t, map[string]string{"a.yaml": `{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutEscalationRule, metadata: {name: a},
   spec: {teamRef: {name: a}, levels: [{timeout: 5m, targets: [{kind: oncall}]}]}}`})
 	_, stderr, err := execute("render --strict -f a.yaml")
-	NewWithT(t).Expect(stderr, err).To(ContainSubstring("note: TerdutEscalationRule default/a: it reaches only whoever is on call"))
+	NewWithT(t).Expect(stderr, err).To(ContainSubstring("note: TerdutEscalationRule default/a: this rule only pages the person on call"))
 }
 
 // TestNotes wants one note for each habit from a Procfile or Compose, none for what works, and that --strict passes.
@@ -184,49 +184,50 @@ func TestNotes(t *testing.T) {
 	for _, c := range []struct{ spec, want string }{
 		{
 			web + "migration: {args: [migrate, -c, a.ini, $DATABASE_URL]}",
-			"spec.migration.args has $DATABASE_URL, which stays as text without a shell: write $(DATABASE_URL)",
+			"spec.migration.args contains $DATABASE_URL, which is not expanded because the command does not run in a shell. " +
+				"Write $(DATABASE_URL)",
 		},
-		{web + "workers: [{name: mail, command: [mail, '--to=${QUEUE}', $QUEUE]}]", "spec.workers[mail].command has $QUEUE"},
-		{"workload: {image: a, sidecars: [{name: proxy, image: b, args: [$HOST]}]}", "spec.workload.sidecars[proxy].args has $HOST"},
-		{"workload: {image: a, command: [bundle exec puma]}", "spec.workload.command has spaces in the name of its program"},
+		{web + "workers: [{name: mail, command: [mail, '--to=${QUEUE}', $QUEUE]}]", "spec.workers[mail].command contains $QUEUE"},
+		{"workload: {image: a, sidecars: [{name: proxy, image: b, args: [$HOST]}]}", "spec.workload.sidecars[proxy].args contains $HOST"},
+		{"workload: {image: a, command: [bundle exec puma]}", "spec.workload.command contains spaces in the program name"},
 		{"workload: {image: a, healthCheck: {command: [CMD, curl]}}", "spec.workload.healthCheck.command begins with CMD,"},
 		{"workload: {image: a, healthCheck: {command: [CMD-SHELL, curl $URL]}}", "spec.workload.healthCheck.command begins with CMD-SHELL"},
-		{"workload: {image: a, healthCheck: {command: [curl, $URL]}}", "spec.workload.healthCheck.command has $URL"},
+		{"workload: {image: a, healthCheck: {command: [curl, $URL]}}", "spec.workload.healthCheck.command contains $URL"},
 		{"workload: {image: a, command: [sh, -c, puma -p $PORT]}", "spec.workload uses $PORT, which the operator does not set"},
-		{web + "jobs: [{name: tidy, schedule: '0 3 * * *'}]", "spec.jobs[tidy] has neither command nor args"},
+		{web + "jobs: [{name: tidy, schedule: '0 3 * * *'}]", "spec.jobs[tidy] sets neither command nor args"},
 		{web + "cache: {}\n  workers: [{name: mail, args: [bin/sidekiq]}]", "spec.workers[mail] runs Sidekiq"},
 		{web + "cache: {storage: 1Gi}\n  workers: [{name: mail, args: [bin/sidekiq]}]", ""},
-		{web + "workers: [{name: mail}]", "spec.workers[mail] has neither command nor args"},
-		{web + "migration: {args: [python manage.py migrate]}", "spec.migration.args has spaces in its first item"},
-		{web + "workers: [{name: mail, args: [celery worker]}]", "spec.workers[mail].args has spaces"},
-		{"workload: {image: a, command: [python], args: [manage.py runserver]}", "spec.workload.args has spaces"},
-		{"workload: {image: a, sidecars: [{name: proxy, image: b, args: [--port 80]}]}", "spec.workload.sidecars[proxy].args has spaces"},
+		{web + "workers: [{name: mail}]", "spec.workers[mail] sets neither command nor args"},
+		{web + "migration: {args: [python manage.py migrate]}", "spec.migration.args contains spaces in its first item"},
+		{web + "workers: [{name: mail, args: [celery worker]}]", "spec.workers[mail].args contains spaces"},
+		{"workload: {image: a, command: [python], args: [manage.py runserver]}", "spec.workload.args contains spaces"},
+		{"workload: {image: a, sidecars: [{name: proxy, image: b, args: [--port 80]}]}", "spec.workload.sidecars[proxy].args contains spaces"},
 		{
 			"database: {}\n  workload: {image: a, env: [{name: PGHOST, value: db}]}\n  migration: {args: [migrate]}",
-			"spec.workload.env[PGHOST] is used instead of the value from spec.database: unless you want that, remove it",
+			"spec.workload.env[PGHOST] overrides the value from spec.database. If this is not intended, remove it",
 		},
 		{
 			web + "database: {}\n  migration: {env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: old, key: url}}}], args: [a]}",
-			"spec.migration.env[DATABASE_URL] is used instead of the value from spec.database",
+			"spec.migration.env[DATABASE_URL] overrides the value from spec.database",
 		},
 		{
 			"cache: {secretRef: {name: own}}\n  workload: {image: a, env: [{name: REDIS_URL, value: 'redis://redis'}]}",
-			"spec.workload.env[REDIS_URL] is used instead of the value from spec.cache",
+			"spec.workload.env[REDIS_URL] overrides the value from spec.cache",
 		},
-		{web + "queue: {}\n  workers: [{name: mail, env: [{name: AMQP_URL}]}]", "spec.workers[mail].env[AMQP_URL] is used instead"},
+		{web + "queue: {}\n  workers: [{name: mail, env: [{name: AMQP_URL}]}]", "spec.workers[mail].env[AMQP_URL] overrides the value"},
 		{
 			"workload: {image: a, generate: [{name: KEY}], env: [{name: KEY, value: b}]}",
-			"spec.workload.env[KEY] is used instead of the key from spec.workload.generate",
+			"spec.workload.env[KEY] overrides the key from spec.workload.generate",
 		},
 		{
 			"workload: {image: a, command: [node, server.js]}\n  workers: [{name: mail, args: [node, worker.js]}]",
-			"spec.workers[mail].args are appended to the whole command line in spec.workload.command",
+			"spec.workers[mail].args are appended to the full command line in spec.workload.command",
 		},
 		{"workload: {image: a, command: [node, server.js]}\n  migration: {args: [migrate]}", "spec.migration.args are appended"},
-		{web + "migration: {args: [migrate, '&&', seed, '|', tee]}", `spec.migration.args has "&&", which stays an argument`},
-		{"workload: {image: a, command: [serve, '>', log]}", `spec.workload.command has ">"`},
-		{"workload: {image: a, healthCheck: {command: [ping, '||', exit]}}", `spec.workload.healthCheck.command has "||"`},
-		{"workload: {image: a, env: [{name: A, value: pa$$word}]}\n  migration: {args: [a]}", "spec.workload.env[A] has $$, which"},
+		{web + "migration: {args: [migrate, '&&', seed, '|', tee]}", `spec.migration.args contains "&&", which is passed as an ordinary argument`},
+		{"workload: {image: a, command: [serve, '>', log]}", `spec.workload.command contains ">"`},
+		{"workload: {image: a, healthCheck: {command: [ping, '||', exit]}}", `spec.workload.healthCheck.command contains "||"`},
+		{"workload: {image: a, env: [{name: A, value: pa$$word}]}\n  migration: {args: [a]}", "spec.workload.env[A] contains $$, which"},
 
 		{"workload: {image: a, command: [bundle, exec], args: [puma]}\n  workers: [{name: mail, args: [sidekiq]}]", ""},
 		{"workload: {image: a, command: [node, server.js]}\n  workers: [{name: a, args: [--worker]}, {name: b, command: [b]}]", ""},

@@ -99,14 +99,14 @@ func TestVersion(t *testing.T) {
   metadata: {namespace: system, name: a, labels: {app.kubernetes.io/name: alias, terdut.ryuvia.com/module: terdut}},
   spec: {template: {spec: {containers: [{image: "example.com:5000/operator:v9.1.0@sha256:0"}]}}}, status: {replicas: 2, updatedReplicas: 1}}`)
 	stdout, _, err := executeIn(t, c, "version")
-	g.Expect(stdout, err).To(Equal(charts.Version() + "\nDeployment system/a: v9.1.0, but old pods still run\n"))
+	g.Expect(stdout, err).To(Equal(charts.Version() + "\nDeployment system/a: v9.1.0, but old pods are still running\n"))
 	stdout, _, err = executeIn(t, c, "version --client -o json")
 	g.Expect(stdout, err).To(MatchJSON(`{"plugin": "` + charts.Version() + `"}`))
 
 	c.Forbidden = []string{"Deployment"}
 	stdout, stderr, err := executeIn(t, c, "version")
 	g.Expect(stdout, err).To(Equal(charts.Version() + "\n"))
-	g.Expect(stderr).To(HavePrefix("warning: the version of the operator is not known"))
+	g.Expect(stderr).To(HavePrefix("warning: could not determine the operator version"))
 }
 
 func TestDoctorBeforeTheInstallation(t *testing.T) {

@@ -20,9 +20,9 @@ func TestRemarksComeLast(t *testing.T) {
 	lines := strings.Split(strings.TrimSpace(screen.String()), "\n")
 	g.Expect(lines[0]).To(Equal("---"))
 	g.Expect(lines[len(lines)-3:]).To(HaveExactElements(
-		HavePrefix("warning: shop.yaml:7: Application shop: spec.cache has nothing under it"),
+		HavePrefix("warning: shop.yaml:7: Application shop: spec.cache has no value"),
 		HavePrefix("note: Deployment default/shop: spec.workload.env[DATABASE_URL] has a fixed address"),
-		HavePrefix("note: Application default/shop: spec.workload.args has $HOST"),
+		HavePrefix("note: Application default/shop: spec.workload.args contains $HOST"),
 	))
 }
 

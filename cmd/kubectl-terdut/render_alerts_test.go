@@ -17,7 +17,7 @@ func TestRenderChecksTeamAlerts(t *testing.T) {
 	stdout, stderr, err := execute("render --strict=all -n staging -f right.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(stdout).To(ContainSubstring(`paid{namespace="staging"} == 0`))
-	g.Expect(stderr).To(ContainSubstring("pages nobody"))
+	g.Expect(stderr).To(ContainSubstring("do not page anyone"))
 
 	stdout, stderr, err = execute("render --strict=all -f dead.yaml")
 	g.Expect(err).NotTo(HaveOccurred())

@@ -33,14 +33,14 @@ func TestRollbackThatChangesNothingSaysSo(t *testing.T) {
 	stdout, _, err := executeIn(t, heldRevert(t, "MigrationFailed", 2), "rollback shop")
 	g.Expect(stdout, err).To(HavePrefix("Application payments/shop already runs revision 2, shop:2\n"))
 	g.Expect(stdout).To(MatchRegexp("To go back to shop:1: kubectl terdut rollback .* --to 1\n"))
-	g.Expect(stdout).NotTo(ContainSubstring("To stop it"))
+	g.Expect(stdout).NotTo(ContainSubstring("To stop the migration"))
 
 	stdout, _, err = executeIn(t, heldRevert(t, "Ready", 3), "rollback shop")
-	g.Expect(stdout, err).To(HavePrefix("Application payments/shop returns to revision 2"), "revision 3 is rolling out")
+	g.Expect(stdout, err).To(HavePrefix("Application payments/shop is rolling back to revision 2"), "revision 3 is rolling out")
 }
 
 func TestRollbackEndsWithTheRunningMigration(t *testing.T) {
-	const stop = "To stop it: kubectl -n payments delete pod -l batch.kubernetes.io/job-name=shop-migration --now"
+	const stop = "To stop the migration, run kubectl -n payments delete pod -l batch.kubernetes.io/job-name=shop-migration --now"
 	g := NewWithT(t)
 	cluster := heldRevert(t, "MigrationInProgress", 2)
 	for _, command := range []string{"rollback shop", "rollback shop --wait"} {

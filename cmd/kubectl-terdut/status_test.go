@@ -42,12 +42,12 @@ func TestStatusSelects(t *testing.T) {
 		}
 	}
 	for args, want := range map[string]string{
-		"nosuch":            `namespace payments has no resources of the operator with the name "nosuch"`,
-		"tteam -A":          "the cluster has no resources of the operator of the kind TerdutTeam",
-		"-l team=b --wait":  "has no resources of the operator with the labels team=b",
-		"shop -f shop.yaml": "choose resources in one way",
-		"sapp/shop -l a":    "choose resources in one way",
-		"-o xml":            `--output is "xml": use wide, name, json or yaml`,
+		"nosuch":            `namespace payments has no terdut-operator resources with the name "nosuch"`,
+		"tteam -A":          "the cluster has no terdut-operator resources of kind TerdutTeam",
+		"-l team=b --wait":  "has no terdut-operator resources with the labels team=b",
+		"shop -f shop.yaml": "select resources in only one way",
+		"sapp/shop -l a":    "select resources in only one way",
+		"-o xml":            `unsupported --output format "xml": use wide, name, json or yaml`,
 	} {
 		_, _, err := executeIn(t, c, "status "+args)
 		g.Expect(err).To(MatchError(ContainSubstring(want)), args)
@@ -60,10 +60,10 @@ func TestStatusOfNothing(t *testing.T) {
 	c := clustertest.New(t).WithCRDs()
 	stdout, _, err := executeIn(t, c, "status -o json")
 	g.Expect(stdout).To(MatchJSON("[]"))
-	g.Expect(err).To(MatchError(ContainSubstring("namespace payments has no resources")))
+	g.Expect(err).To(MatchError(ContainSubstring("namespace payments has no terdut-operator resources")))
 	stdout, _, err = executeIn(t, c, "status -A -o json")
 	g.Expect(stdout, err).To(MatchJSON("[]"))
-	g.Expect(executeIn(t, c, "status -A --wait")).Error().To(MatchError(ContainSubstring("the cluster has no resources")))
+	g.Expect(executeIn(t, c, "status -A --wait")).Error().To(MatchError(ContainSubstring("the cluster has no terdut-operator resources")))
 }
 
 func TestStatusWaitEndsWith0Or1(t *testing.T) {
@@ -73,7 +73,7 @@ func TestStatusWaitEndsWith0Or1(t *testing.T) {
 	g.Expect(stdout, err).To(Equal("Application payments/shop is ready\n"))
 	stdout, _, err = executeIn(t, c, "status blog --wait")
 	g.Expect(stdout).To(HavePrefix("Application payments/blog is not ready: MigrationFailed"))
-	g.Expect(err).To(MatchError("Application payments/blog needs your help: MigrationFailed: see its log"))
+	g.Expect(err).To(MatchError("Application payments/blog needs manual action (MigrationFailed): see its log"))
 }
 
 // scripted is a cluster in which one step happens before each Get.
@@ -109,8 +109,8 @@ func TestStatusWatchPrintsChanges(t *testing.T) {
 
 func TestStatusRightAfterAnApply(t *testing.T) {
 	for age, want := range map[time.Duration]string{
-		-time.Hour: "Progressing\n  it is new, and the operator has not handled it yet\n", // however long the test takes
-		time.Hour:  "NotSeen\n  the operator has not looked at it: is it installed",
+		-time.Hour: "Progressing\n  the resource was just created, and the operator has not handled it yet\n", // however long the test takes
+		time.Hour:  "NotSeen\n  the operator has not reconciled this resource. Check that the operator is installed",
 	} {
 		created := time.Now().Add(-age).UTC().Format(time.RFC3339)
 		c := clustertest.New(t).WithCRDs().

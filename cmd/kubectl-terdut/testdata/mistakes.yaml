@@ -9,7 +9,7 @@ spec:
   owner: payments@example.com
   workload: {image: shop, readinessProbe: {httpGet: {path: /healthz}}}
 #> a.yaml: Application default/a
-#>   spec.workload.readinessProbe: unknown field: did you mean healthCheck? spec.workload also has args, command, env, envFrom, files, generate, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#>   spec.workload.readinessProbe: unknown field: did you mean healthCheck? spec.workload also accepts args, command, env, envFrom, files, generate, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 1 mistake
 ---
 # The replicas of a Deployment.
@@ -22,7 +22,7 @@ spec:
   replicas: 3
   workload: {image: shop}
 #> a.yaml: Application default/a
-#>   spec.replicas: unknown field: did you mean spec.workload.replicas? spec has cache, database, jobs, migration, network, observability, onCall, owner, queue, rollout, route, scaling, suspended, team, tier, volume, workers, workload
+#>   spec.replicas: unknown field: did you mean spec.workload.replicas? spec accepts cache, database, jobs, migration, network, observability, onCall, owner, queue, rollout, route, scaling, suspended, team, tier, volume, workers, workload
 #> error: the manifest has 1 mistake
 ---
 # A size for the volume.
@@ -35,7 +35,7 @@ spec:
   workload: {image: shop}
   volume: {paths: {data: /data}, size: 5Gi}
 #> a.yaml: Application default/a
-#>   spec.volume.size: unknown field: did you mean storage? spec.volume also has backup, deletionPolicy, paths, restore, shared
+#>   spec.volume.size: unknown field: did you mean storage? spec.volume also accepts backup, deletionPolicy, paths, restore, shared
 #>   spec.volume.storage: is required: add text such as 20Gi (storage is the size of the volume)
 #> error: the manifest has 2 mistakes
 ---
@@ -48,7 +48,7 @@ spec:
   owner: payments@example.com
   workload: {image: shop, env: {LOG_LEVEL: debug, REGION: eu}}
 #> a.yaml: Application default/a
-#>   spec.workload.env: must be a list such as [{name: ..., value: ...}]; an entry has name, value, valueFrom
+#>   spec.workload.env: must be a list such as [{name: ..., value: ...}]; each entry accepts the fields name, value, valueFrom
 #> error: the manifest has 1 mistake
 ---
 # A block as a switch.
@@ -60,7 +60,7 @@ spec:
   owner: payments@example.com
   database: true
 #> a.yaml: Application default/a
-#>   spec.database: must be a block: write {} for the defaults, or set some of additionalDatabases, antiAffinity, backup, deletionPolicy, extensions, highAvailability, locale, maxConnections, restore, secretRef, size, storage, type, version
+#>   spec.database: must be a block: write {} for the defaults, or set any of the fields additionalDatabases, antiAffinity, backup, deletionPolicy, extensions, highAvailability, locale, maxConnections, restore, secretRef, size, storage, type, version
 #> error: the manifest has 1 mistake
 ---
 # A URL as a hostname.
@@ -79,13 +79,13 @@ spec:
 # A Compose file.
 services:
   web: {image: shop}
-#> error: "a.yaml": it is a Compose file: translate it into an Application with docs/services/deploy.md#from-a-compose-file
+#> error: "a.yaml": this is a Compose file, not a Kubernetes manifest. To convert it into an Application, see docs/services/deploy.md#from-a-compose-file
 ---
 # A Deployment.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: shop}
-#> error: the manifest has no resource of the operator: write an Application in place of Deployment shop with docs/services/deploy.md, or see docs/services/adopt.md if it runs already
+#> error: the manifest contains no terdut-operator resources: replace Deployment shop with an Application as described in docs/services/deploy.md, or see docs/services/adopt.md if it is already running
 ---
 # steward: a port as a number.
 apiVersion: platform.steward.sh/v1alpha1
@@ -96,7 +96,7 @@ spec:
   owner: payments@example.com
   workload: {image: shop, ports: [8080]}
 #> a.yaml: Application default/a
-#>   spec.workload.ports[0]: must be a block such as {containerPort: 8080, name: http}; it has appProtocol, containerPort, name, protocol
+#>   spec.workload.ports[0]: must be a block such as {containerPort: 8080, name: http}; it accepts the fields appProtocol, containerPort, name, protocol
 #> error: the manifest has 1 mistake
 ---
 # steward: a command line as text.
@@ -122,7 +122,7 @@ spec:
     image: shop
     database: {}
 #> a.yaml: Application default/a
-#>   spec.workload.database: unknown field: did you mean spec.database? spec.workload has args, command, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#>   spec.workload.database: unknown field: did you mean spec.database? spec.workload accepts args, command, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 1 mistake
 ---
 # steward: a tier that does not exist, and a choice in lower case.
@@ -175,7 +175,7 @@ spec:
   workload: {image: shop}
   workers: {mail: {args: [mail]}}
 #> a.yaml: Application default/a
-#>   spec.workers: must be a list such as [{name: mail}]; an entry has args, command, env, healthCheck, image, name, nodeSelector, path, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scaling, sidecars, terminationGracePeriodSeconds, tolerations
+#>   spec.workers: must be a list such as [{name: mail}]; each entry accepts the fields args, command, env, healthCheck, image, name, nodeSelector, path, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scaling, sidecars, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 1 mistake
 ---
 # steward: seconds without a unit, and a path without a slash.
@@ -214,7 +214,7 @@ spec:
   owner: payments@example.com
   workload: {image: shop, ports: [{name: http, containerPort: 80}, {name: http, containerPort: 80800}]}
 #> a.yaml: Application default/a
-#>   spec.workload.ports[1]: an earlier entry has the same name: change or remove one
+#>   spec.workload.ports[1]: an earlier entry has the same name: change or remove one of the two entries
 #>   spec.workload.ports[1].containerPort: must be a whole number such as 8080, from 1 up to 65535
 #> error: the manifest has 2 mistakes
 ---
@@ -229,7 +229,7 @@ spec:
   database: {backup: false}
 #> a.yaml: Application default/a
 #>   spec.database.backup: must be a block: write {enabled: false}
-#>   spec.workload.port: unknown field: did you mean ports or spec.workload.healthCheck.port? spec.workload also has args, command, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#>   spec.workload.port: unknown field: did you mean ports or spec.workload.healthCheck.port? spec.workload also accepts args, command, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 2 mistakes
 ---
 # steward: a block that is turned off.
@@ -242,7 +242,7 @@ spec:
   workload: {image: shop}
   cache: false
 #> a.yaml: Application default/a
-#>   spec.cache: must be a block: remove the line, or set some of deletionPolicy, evictionPolicy, highAvailability, secretRef, size, storage, type
+#>   spec.cache: must be a block: remove the line, or set any of the fields deletionPolicy, evictionPolicy, highAvailability, secretRef, size, storage, type
 #> error: the manifest has 1 mistake
 ---
 # steward: the switches of Helm and Flux, whose near names here stop backups or pods.
@@ -258,10 +258,10 @@ spec:
   workload: {image: shop}
   observability: {enabled: false}
 #> a.yaml: Application default/a
-#>   spec.database.enabled: unknown field: writing spec.database turns it on, so remove this line. To do without it, remove the block, and see with kubectl terdut plan what that deletes
-#>   spec.observability.enabled: unknown field: did you mean spec.observability.metrics.enabled? With false, that field turns off the metrics and their alerts. spec.observability has alerts, metrics, objectives
-#>   spec.suspend: unknown field: did you mean suspended? spec.suspended stops all pods. To keep them running and only hold back changes, use kubectl terdut pause. spec also has cache, database, jobs, migration, network, observability, onCall, owner, queue, rollout, route, scaling, team, tier, volume, workers, workload
-#>   spec.volume.backup.enable: unknown field: did you mean enabled? With false, that field turns off the backups. spec.volume.backup also has keep, schedule
+#>   spec.database.enabled: unknown field: spec.database is enabled whenever the block is present, so remove this line. To disable it, remove the whole block, and use kubectl terdut plan to check what would be deleted
+#>   spec.observability.enabled: unknown field: did you mean spec.observability.metrics.enabled? Setting metrics.enabled to false turns off the metrics and their alerts. spec.observability accepts alerts, metrics, objectives
+#>   spec.suspend: unknown field: did you mean suspended? spec.suspended stops all pods. To keep the pods running and only stop the operator from making changes, use kubectl terdut pause. spec also accepts cache, database, jobs, migration, network, observability, onCall, owner, queue, rollout, route, scaling, team, tier, volume, workers, workload
+#>   spec.volume.backup.enable: unknown field: did you mean enabled? Setting backup.enabled to false turns off the backups. spec.volume.backup also accepts keep, schedule
 #> error: the manifest has 4 mistakes
 ---
 # steward: the size of a disk as the size of a database.
@@ -285,7 +285,7 @@ spec:
   owner: payments@example.com
   workload.image: shop
 #> a.yaml: Application default/a
-#>   spec.workload.image: unknown field: a key is no path: write workload on a line of its own, and indent image below it
+#>   spec.workload.image: unknown field: a YAML key cannot be a dotted path. Write workload on its own line, and indent image below it
 #> error: the manifest has 1 mistake
 ---
 # steward: a title as the name, and a misspelt field of metadata.
@@ -298,7 +298,7 @@ spec:
   workload: {image: shop}
 #> a.yaml: Application default/My_Shop
 #>   metadata.name becomes the name of Services: use at most 40 lower case letters, digits and '-', beginning with a letter
-#>   metadata.lables: unknown field: did you mean labels? metadata also has annotations, name, namespace
+#>   metadata.lables: unknown field: did you mean labels? metadata also accepts annotations, name, namespace
 #>   metadata.name: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com')
 #> error: the manifest has 3 mistakes
 ---
@@ -320,7 +320,7 @@ spec:
   serverRef: terdut
   displayName: Payments
 #> a.yaml: TerdutTeam default/a
-#>   spec.serverRef: must be a block such as {name: terdut}; it has name, namespace
+#>   spec.serverRef: must be a block such as {name: terdut}; it accepts the fields name, namespace
 #> error: the manifest has 1 mistake
 ---
 # terdut: a required field under a shorter name.
@@ -331,7 +331,7 @@ spec:
   server: {name: terdut}
   displayName: Payments
 #> a.yaml: TerdutTeam default/a
-#>   spec.server: unknown field: did you mean serverRef? spec also has adoptionPolicy, deletionPolicy, displayName, oidc
+#>   spec.server: unknown field: did you mean serverRef? spec also accepts adoptionPolicy, deletionPolicy, displayName, oidc
 #>   spec.serverRef: is required: add a block such as {name: terdut} (serverRef names the TerdutServer of the team)
 #> error: the manifest has 2 mistakes
 ---
@@ -354,7 +354,7 @@ spec:
   database: {dsn: "postgres://terdut@db/terdut"}
   image: terdut-server:v0.10.2
 #> a.yaml: TerdutServer default/a
-#>   spec.image: must be a block: write {} for the defaults, or set some of digest, pullPolicy, repository, tag
+#>   spec.image: must be a block: write {} for the defaults, or set any of the fields digest, pullPolicy, repository, tag
 #> error: the manifest has 1 mistake
 ---
 # terdut: a tag within the repository, and a digest without its algorithm.
@@ -378,7 +378,7 @@ spec:
   hostname: terdut.example.com
   oidc: {enabled: "false"}
 #> a.yaml: TerdutServer default/a
-#>   spec.hostname: unknown field: did you mean spec.networking.hostname? spec has affinity, allowedTeams, args, bootstrap, containerSecurityContext, credentials, database, deadman, external, extraEnv, extraVolumeMounts, extraVolumes, image, imagePullSecrets, networking, nodeSelector, notify, oidc, passwordLogin, podAnnotations, podLabels, podSecurityContext, priorityClassName, replicas, resources, sweeper, takeOver, tolerations, topologySpreadConstraints
+#>   spec.hostname: unknown field: did you mean spec.networking.hostname? spec accepts affinity, allowedTeams, args, bootstrap, containerSecurityContext, credentials, database, deadman, external, extraEnv, extraVolumeMounts, extraVolumes, image, imagePullSecrets, networking, nodeSelector, notify, oidc, passwordLogin, podAnnotations, podLabels, podSecurityContext, priorityClassName, replicas, resources, sweeper, takeOver, tolerations, topologySpreadConstraints
 #>   spec.oidc.enabled: must be true or false, without quotes
 #> error: the manifest has 2 mistakes
 ---
@@ -404,7 +404,7 @@ spec:
   fallbackTopic: https://ntfy.sh/payments
 #> a.yaml: TerdutEscalationRule default/a
 #>   spec.fallbackTopic: must be text such as payments-fallback, without "://"
-#>   spec.levels: is empty: write a list such as [{targets: [{kind: oncall}], timeout: 24h}]
+#>   spec.levels: must not be empty: set it to a list such as [{targets: [{kind: oncall}], timeout: 24h}]
 #> error: the manifest has 2 mistakes
 ---
 # terdut: labels as the matcher.
@@ -428,7 +428,7 @@ metadata: {name: a}
 spec:
   teamRef: {name: payments}
 #> a.yaml: AlertSource default/a
-#>   kind: terdut.ryuvia.com/v1alpha1 has no such kind: did you mean kind TerdutAlertSource with apiVersion terdut.ryuvia.com/v1alpha1?
+#>   kind: this kind does not exist in terdut.ryuvia.com/v1alpha1: did you mean kind TerdutAlertSource with apiVersion terdut.ryuvia.com/v1alpha1?
 #> error: the manifest has 1 mistake
 ---
 # terdut: a kind of another module.
@@ -438,7 +438,7 @@ metadata: {name: a}
 spec:
   team: payments
 #> a.yaml: Application default/a
-#>   kind: terdut.ryuvia.com/v1alpha1 has no such kind: did you mean kind Application with apiVersion platform.steward.sh/v1alpha1?
+#>   kind: this kind does not exist in terdut.ryuvia.com/v1alpha1: did you mean kind Application with apiVersion platform.steward.sh/v1alpha1?
 #> error: the manifest has 1 mistake
 ---
 # tend: a person as the owner.
@@ -451,7 +451,7 @@ spec:
   owner: alice
   expiry: "2030-03-31T00:00:00Z"
 #> a.yaml: App a
-#>   spec.owner: must be a block such as {user: ...}; it has group, user
+#>   spec.owner: must be a block such as {user: ...}; it accepts the fields group, user
 #> error: the manifest has 1 mistake
 ---
 # tend: a misspelt field that is required.
@@ -464,7 +464,7 @@ spec:
   owner: {user: alice, group: finance}
   expires: "2030-03-31T00:00:00Z"
 #> a.yaml: App a
-#>   spec.expires: unknown field: did you mean expiry? spec also has classRef, dataScopes, deletionPolicy, owner, promotion, purpose, requestedBy, resourceCaps, suspended
+#>   spec.expires: unknown field: did you mean expiry? spec also accepts classRef, dataScopes, deletionPolicy, owner, promotion, purpose, requestedBy, resourceCaps, suspended
 #> error: the manifest has 1 mistake
 ---
 # tend: data by name.
@@ -478,7 +478,7 @@ spec:
   expiry: "2030-03-31T00:00:00Z"
   dataScopes: [invoices]
 #> a.yaml: App a
-#>   spec.dataScopes[0]: must be a block such as {name: invoices}; it has access, name
+#>   spec.dataScopes[0]: must be a block such as {name: invoices}; it accepts the fields access, name
 #> error: the manifest has 1 mistake
 ---
 # tend: a registry as a URL, and a server without a scheme.
@@ -522,14 +522,14 @@ spec:
       - {alert: Down, expr: up == 0, keep_firing_for: 5m, labels: {severity: critical}, annotations: {summary: Down}}
       - {alert: Backlog, expr: waiting > 9, severity: warning, summary: Backlog, runbook_url: "https://example.com"}
 #> a.yaml: Application default/a
-#>   spec.observability.alerts[0].alert: unknown field: write name in its place
+#>   spec.observability.alerts[0].alert: unknown field: use the name field instead
 #>   spec.observability.alerts[0].annotations: unknown field: write summary and description directly in the alert, and put links into description
 #>   spec.observability.alerts[0].keep_firing_for: unknown field: remove it, or use a longer range in expr to keep the alert firing
-#>   spec.observability.alerts[0].labels: unknown field: the operator sets the labels, so remove them. For the severity critical, write urgent: true
+#>   spec.observability.alerts[0].labels: unknown field: the operator sets the labels, so remove them. For critical severity, set urgent: true
 #>   spec.observability.alerts[0].name: is required: add text such as NoPayments (name is the name of the alert)
 #>   spec.observability.alerts[0].summary: is required: add text (summary describes the problem in one line)
-#>   spec.observability.alerts[1].alert: unknown field: write name in its place
+#>   spec.observability.alerts[1].alert: unknown field: use the name field instead
 #>   spec.observability.alerts[1].name: is required: add text such as NoPayments (name is the name of the alert)
 #>   spec.observability.alerts[1].runbook_url: unknown field: put the link into description
-#>   spec.observability.alerts[1].severity: unknown field: for critical, write urgent: true. Any other alert is a warning
+#>   spec.observability.alerts[1].severity: unknown field: for critical severity, set urgent: true. All other alerts are warnings
 #> error: the manifest has 10 mistakes
