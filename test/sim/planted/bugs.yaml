@@ -14,7 +14,7 @@
 - name: unfinished-not-found
   what: An object whose creation was not answered is not found by its provisional name.
   file: controllers/internal/remote/remote.go
-  old: 'return o.Ours || r.desired.Provisional != "" && o.Name == r.desired.Provisional'
+  old: 'return o.Ours || (r.desired.Provisional != "" && o.Name == r.desired.Provisional)'
   new: 'return o.Ours'
 - name: id-is-enough
   what: An object with the recorded ID counts as the recorded one, whenever it was created.
@@ -117,9 +117,9 @@
   what: The operator's key is replaced again, because the cache does not show the last rotation.
   file: controllers/terdut/operatorkey/rotate.go
   old: |-
-    k.refresh(ctx, server, ring); err != nil { // the cache
+    k.refresh(ctx, server, ring); err != nil {
   new: |-
-    ctx.Err(); err != nil { // the cache
+    ctx.Err(); err != nil {
 - name: revoked-before-the-copies
   what: The previous key is revoked before the copies have the new one.
   file: controllers/terdut/operatorkey/mirror.go
@@ -260,8 +260,8 @@
 - name: lost-key-replaced
   what: A missing key is generated anew beside retained data.
   file: controllers/steward/guard/keys.go
-  old: 'if snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {'
-  new: 'if true || snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {'
+  old: 'if snap.Keys[ref] != nil || (!used.Has(key.Name) && !fromBackup) {'
+  new: 'if true || snap.Keys[ref] != nil || (!used.Has(key.Name) && !fromBackup) {'
   foundBy: Scenarios/generated-key-lost
 - name: stop-waits
   what: A suspension waits for a missing Secret.
