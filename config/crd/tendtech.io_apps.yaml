@@ -138,8 +138,8 @@ spec:
                   You can change it at any time. By default, the sandbox does not expire.
                 type: string
                 x-kubernetes-validations:
-                - message: expiry is a time such as 2027-03-31T12:00:00Z, or a date
-                    such as 2027-03-31
+                - message: expiry must be a time such as 2027-03-31T12:00:00Z, or
+                    a date such as 2027-03-31
                   rule: 'self.matches(''^[-0-9]{10}(T|$)'') && timestamp(size(self)
                     == 10 ? self + ''T00:00:00Z'' : self) > timestamp(''1970-01-01T00:00:00Z'')'
               owner:
@@ -171,7 +171,7 @@ spec:
                     maxLength: 512
                     type: string
                     x-kubernetes-validations:
-                    - message: image needs its digest, such as registry.example.com/shop@sha256:<64
+                    - message: image must include a digest, such as registry.example.com/shop@sha256:<64
                         hex digits>
                       rule: self.matches('^[a-z0-9][-a-zA-Z0-9._:/]*@sha256:[0-9a-f]{64}$')
                         && !self.contains('..')
@@ -223,7 +223,8 @@ spec:
                     maxLength: 32
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: cpu is a number of cores such as 4, "0.5" or 500m
+                    - message: cpu must be a positive number of cores, such as 4,
+                        "0.5" or 500m
                       rule: 'type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity(''0''))'
                   memory:
                     description: memory limits the total memory of all pods in the
@@ -231,8 +232,9 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'memory is a size such as 512Mi or 8Gi: 512m is half
-                        a byte, and a number without a unit counts bytes'
+                    - message: 'memory must be a size such as 512Mi or 8Gi. Check
+                        the unit: 512m means about half a byte, and a number without
+                        a unit means bytes'
                       optionalOldSelf: true
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi'))
                         || oldSelf.hasValue() && oldSelf.value() == self
@@ -242,8 +244,8 @@ spec:
                     maxLength: 16
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: monthlyCost is a number without a currency, such as
-                        150 or "99.50"
+                    - message: monthlyCost must be a positive number without a currency,
+                        such as 150 or "99.50"
                       rule: 'type(self) == int ? self > 0 : self.matches(''^[0-9]+([.][0-9]+)?$'')
                         && double(self) > 0.0'
                   pods:
@@ -258,7 +260,7 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: storage is a size such as 20Gi
+                    - message: storage must be a size such as 20Gi
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))
                 type: object
               suspended:
@@ -385,8 +387,9 @@ spec:
                           maxLength: 10
                           type: string
                         others:
-                          description: others is the total cost of all other namespaces
-                            on that day. It is set once the day is closed.
+                          description: |-
+                            others is the total cost of all other namespaces on that day. It is set once the costs have been read after the
+                            end of the day.
                           maxLength: 32
                           type: string
                       required:
@@ -719,8 +722,9 @@ spec:
                 - since
                 type: object
               url:
-                description: url is the address of the service in the sandbox, taken
-                  from the first HTTPRoute or Ingress that has a hostname.
+                description: |-
+                  url is the address of the service in the sandbox, taken from the first HTTPRoute or Ingress that has a hostname.
+                  Ingresses are only considered if the AppClass sets a domain.
                 maxLength: 512
                 type: string
             type: object
@@ -728,13 +732,14 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name becomes the name of a namespace and of an Application:
-            use at most 40 lower case letters, digits and ''-'', beginning with a
-            letter'
+        - message: metadata.name is used in the names of a namespace and an Application,
+            so it must begin with a letter, end with a letter or digit, and contain
+            at most 40 lower case letters, digits and '-'
           rule: size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
         - fieldPath: .spec.classRef
-          message: 'classRef cannot change until the App has the condition ClassReady:
-            upgrade module tend to 0.7 or later, and resume the App if it is paused'
+          message: classRef cannot be changed until the App has the ClassReady condition.
+            Upgrade the operator's tend module to version 0.7 or later, and resume
+            the App if it is paused
           rule: '!has(oldSelf.spec.classRef) || self.spec.classRef == oldSelf.spec.classRef
             || !has(oldSelf.status) || !has(oldSelf.status.conditions) || oldSelf.status.conditions.exists(c,
             c.type == ''ClassReady'')'

@@ -109,8 +109,8 @@ spec:
                         - kind
                         type: object
                         x-kubernetes-validations:
-                        - message: 'username is required with kind: user and has no
-                            meaning with kind: oncall: set both or neither'
+                        - message: username is required if kind is user, and must
+                            not be set if kind is oncall
                           rule: (self.kind == 'user') == (has(self.username) && self.username
                             != "")
                       maxItems: 20
@@ -123,8 +123,8 @@ spec:
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
-                      - message: 'not a duration: use h, m and s, such as 24h or 1h30m,
-                          and more than 0s'
+                      - message: must be a duration longer than 0s with the units
+                          h, m and s, such as 24h or 1h30m
                         rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                           && duration(self) > duration('0s')
                   required:
@@ -132,7 +132,7 @@ spec:
                   - timeout
                   type: object
                   x-kubernetes-validations:
-                  - message: 'this level has a target twice: remove one'
+                  - message: this level lists the same target twice. Remove the duplicate
                     rule: 'self.targets.all(t, self.targets.exists_one(o, o.kind ==
                       t.kind && (has(o.username) ? o.username : "") == (has(t.username)
                       ? t.username : "")))'

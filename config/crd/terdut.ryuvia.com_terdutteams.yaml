@@ -475,10 +475,10 @@ spec:
         - message: 'metadata.name may have at most 200 characters: shorten it'
           rule: size(self.metadata.name) <= 200
         - fieldPath: .spec.serverRef
-          message: 'serverRef is immutable once the team is on a server: to move,
-            create a TerdutTeam on the other server and change each teamRef. Deleting
-            this TerdutTeam deletes the team with its escalation policy, switches
-            and webhook keys, unless deletionPolicy is Orphan'
+          message: serverRef is immutable once the team exists on a server. To move
+            the team, create a TerdutTeam on the other server and update each teamRef.
+            Deleting this TerdutTeam also deletes the team and its escalation policy,
+            dead man's switches and webhook keys, unless deletionPolicy is Orphan
           rule: '!has(oldSelf.status) || !has(oldSelf.status.remote) || self.spec.serverRef.name
             == oldSelf.spec.serverRef.name && has(self.spec.serverRef.__namespace__)
             == has(oldSelf.spec.serverRef.__namespace__) && (!has(self.spec.serverRef.__namespace__)

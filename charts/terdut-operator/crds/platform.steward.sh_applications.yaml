@@ -110,7 +110,8 @@ spec:
                   highAvailability:
                     description: |-
                       highAvailability runs three cache instances and three Sentinels as a RedisFailover, which requires the Redis
-                      operator. Changing it starts an empty cache. Defaults to false in every tier.
+                      operator. Changing it starts an empty cache, and is rejected if the cache has storage. Defaults to false in every
+                      tier.
                     type: boolean
                   secretRef:
                     description: |-
@@ -129,8 +130,8 @@ spec:
                     type: object
                   size:
                     description: |-
-                      size selects the CPU and memory of each cache instance: small (250m, 512Mi), medium (1, 2Gi), large (4, 8Gi) or
-                      xlarge (8, 16Gi). Defaults to small.
+                      size selects the memory of each cache instance: small (512Mi), medium (2Gi), large (8Gi) or xlarge (16Gi). Keys
+                      can use three quarters of that memory. Defaults to small.
                     enum:
                     - small
                     - medium
@@ -140,11 +141,12 @@ spec:
                   storage:
                     description: |-
                       storage is the size of a persistent volume that preserves the keys across restarts. By default, the keys are only
-                      kept in memory. Adding storage to an existing cache empties the cache.
+                      kept in memory. Adding storage to an existing cache empties the cache. You cannot add storage to an existing
+                      highly available cache, or remove storage from one.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: storage is a size such as 20Gi, and at least 100Mi
+                    - message: storage must be a size of at least 100Mi, such as 20Gi
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
                   type:
                     default: redis
@@ -155,13 +157,15 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: 'secretRef is a cache of your own, which the operator does
-                    not manage: remove the other fields'
+                - message: secretRef selects an existing cache that the operator does
+                    not manage, so the other cache settings do not apply. Remove them
                   rule: '!has(self.secretRef) || !(has(self.size) || has(self.evictionPolicy)
                     || has(self.storage) || has(self.highAvailability) || has(self.deletionPolicy))'
-                - message: 'stored keys do not move into or out of a highly available
-                    cache: let the jobs finish, remove the block, and apply the new
-                    one after that'
+                - message: stored keys cannot be moved into or out of a highly available
+                    cache. You cannot change highAvailability on a cache with storage,
+                    or add or remove storage on a highly available cache. Let any
+                    queued jobs finish, apply the manifest without the cache block,
+                    and then add the new block
                   rule: '!has(self.storage) && !has(oldSelf.storage) || (has(self.highAvailability)
                     && self.highAvailability ? has(oldSelf.highAvailability) && oldSelf.highAvailability
                     && has(self.storage) == has(oldSelf.storage) : !has(oldSelf.highAvailability)
@@ -221,9 +225,10 @@ spec:
                             maxLength: 64
                             type: string
                             x-kubernetes-validations:
-                            - message: schedule is minute (0-59), hour (0-23), day,
-                                month and weekday, such as "30 2 * * *" for every
-                                day at 02:30, or @daily
+                            - message: schedule must be a cron expression with the
+                                fields minute (0-59), hour (0-23), day, month and
+                                weekday, such as "30 2 * * *" for every day at 02:30,
+                                or a macro like @daily
                               optionalOldSelf: true
                               rule: self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,?
                                 +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,?
@@ -237,7 +242,7 @@ spec:
                             maxLength: 20
                             type: string
                             x-kubernetes-validations:
-                            - message: timeout is a time such as 30m or 2h
+                            - message: timeout must be a duration such as 30m or 2h
                               rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
                                 > duration('0s')
                         type: object
@@ -252,9 +257,10 @@ spec:
                         maxLength: 64
                         type: string
                         x-kubernetes-validations:
-                        - message: schedule is minute (0-59), hour (0-23), day, month
-                            and weekday, such as "30 2 * * *" for every day at 02:30,
-                            or @daily
+                        - message: schedule must be a cron expression with the fields
+                            minute (0-59), hour (0-23), day, month and weekday, such
+                            as "30 2 * * *" for every day at 02:30, or a macro like
+                            @daily
                           optionalOldSelf: true
                           rule: self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,?
                             +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,?
@@ -314,8 +320,8 @@ spec:
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
-                    - message: locale is C, or a locale with the encoding UTF-8, such
-                        as en_US.UTF-8
+                    - message: locale must be C, POSIX or a UTF-8 locale, such as
+                        en_US.UTF-8
                       rule: self.matches('^(C|POSIX|[A-Za-z]+(_[A-Z]+)?[.](UTF-8|utf8)(@[a-z]+)?)$')
                   maxConnections:
                     description: |-
@@ -351,15 +357,16 @@ spec:
                         maxLength: 40
                         type: string
                         x-kubernetes-validations:
-                        - message: time has a date, a time and a zone, such as "2026-12-20T10:00:00Z"
+                        - message: time must include a date, a time and a time zone,
+                            such as "2026-12-20T10:00:00Z"
                           rule: self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$')
                             && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
                     required:
                     - archive
                     type: object
                     x-kubernetes-validations:
-                    - message: 'backup and time each say where the restore ends: remove
-                        one'
+                    - message: backup and time cannot both be set, because each selects
+                        the point to restore to. Remove one of them
                       rule: '!has(self.backup) || !has(self.time)'
                   secretRef:
                     description: |-
@@ -394,7 +401,7 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: storage is a size such as 20Gi, and at least 100Mi
+                    - message: storage must be a size of at least 100Mi, such as 20Gi
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
                   type:
                     default: postgres
@@ -410,20 +417,21 @@ spec:
                     maxLength: 8
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: version is the major version alone, such as 16 for
-                        PostgreSQL 16.4
+                    - message: version must be only the major version, such as 16
+                        for PostgreSQL 16.4
                       rule: 'type(self) == int ? self >= 10 && self <= 99 : self.matches(''^[1-9][0-9]$'')'
                 type: object
                 x-kubernetes-validations:
-                - message: 'secretRef is a database of your own, which the operator
-                    does not manage: remove the other fields'
+                - message: secretRef selects an existing database that the operator
+                    does not manage, so the other database settings do not apply.
+                    Remove them
                   rule: '!has(self.secretRef) || !(has(self.version) || has(self.size)
                     || has(self.storage) || has(self.highAvailability) || has(self.backup)
                     || has(self.deletionPolicy) || has(self.extensions) || has(self.restore)
                     || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections)
                     || has(self.additionalDatabases))'
-                - message: 'storage cannot shrink: keep its size, or move the data
-                    into a new database'
+                - message: storage cannot shrink. Keep the current size, or move the
+                    data into a new database
                   rule: 'has(self.secretRef) || has(oldSelf.secretRef) || quantity(has(self.storage)
                     ? self.storage : ''10Gi'').compareTo(quantity(has(oldSelf.storage)
                     ? oldSelf.storage : ''10Gi'')) >= 0'
@@ -634,8 +642,8 @@ spec:
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                       x-kubernetes-validations:
-                      - message: 'the operator uses this name for another part of
-                          the Application: choose another'
+                      - message: this name is reserved for another part of the Application.
+                          Choose a different name
                         rule: '!(self in [''db'', ''db-r'', ''db-ro'', ''db-rw'',
                           ''cache'', ''queue'', ''queue-nodes'', ''files'', ''data'',
                           ''migration''])'
@@ -656,8 +664,9 @@ spec:
                       maxProperties: 32
                       type: object
                       x-kubernetes-validations:
-                      - message: 'the operator sets this annotation of a process:
-                          use another key'
+                      - message: podAnnotations contains a key that is reserved for
+                          the operator. Do not set defaults, secrets-hash or files-hash
+                          under platform.steward.sh/
                         rule: '!(''platform.steward.sh/defaults'' in self || ''platform.steward.sh/secrets-hash''
                           in self || ''platform.steward.sh/files-hash'' in self)'
                     podLabels:
@@ -669,8 +678,10 @@ spec:
                       maxProperties: 32
                       type: object
                       x-kubernetes-validations:
-                      - message: 'the operator sets this label of a process: use another
-                          key'
+                      - message: podLabels contains a key that is reserved for the
+                          operator. Do not set name, instance or managed-by under
+                          app.kubernetes.io/, or application, process-of or volume
+                          under platform.steward.sh/
                         rule: '!(''app.kubernetes.io/name'' in self || ''app.kubernetes.io/instance''
                           in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
                           in self || ''platform.steward.sh/process-of'' in self ||
@@ -748,8 +759,9 @@ spec:
                           type: object
                       type: object
                       x-kubernetes-validations:
-                      - message: 'limits.memory is a size such as 512Mi: 512m is half
-                          a byte, and a number without a unit counts bytes'
+                      - message: 'limits.memory must be a size such as 512Mi. Check
+                          the unit: 512m means about half a byte, and a number without
+                          a unit means bytes'
                         rule: '!has(self.limits) || !(''memory'' in self.limits) ||
                           [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
                           : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
@@ -767,9 +779,10 @@ spec:
                       maxLength: 64
                       type: string
                       x-kubernetes-validations:
-                      - message: schedule is minute (0-59), hour (0-23), day, month
-                          and weekday, such as "30 2 * * *" for every day at 02:30,
-                          or @daily
+                      - message: schedule must be a cron expression with the fields
+                          minute (0-59), hour (0-23), day, month and weekday, such
+                          as "30 2 * * *" for every day at 02:30, or a macro like
+                          @daily
                         optionalOldSelf: true
                         rule: self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,?
                           +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,?
@@ -895,8 +908,8 @@ spec:
                               - name
                               type: object
                               x-kubernetes-validations:
-                              - message: 'a variable has value or valueFrom: remove
-                                  one'
+                              - message: a variable cannot have both value and valueFrom.
+                                  Remove one of them
                                 rule: '!has(self.value) || !has(self.valueFrom)'
                             maxItems: 64
                             type: array
@@ -995,13 +1008,13 @@ spec:
                                 type: integer
                             type: object
                             x-kubernetes-validations:
-                            - message: a health check has one of path, command and
-                                grpc
+                            - message: a health check must set exactly one of path,
+                                command and grpc
                               rule: '(has(self.path) ? 1 : 0) + (has(self.command)
                                 ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) ==
                                 1'
-                            - message: 'livenessPath is only for HTTP checks: set
-                                path too, or use liveness'
+                            - message: livenessPath only applies to HTTP checks. Set
+                                path too, or use liveness instead
                               rule: '!has(self.livenessPath) || has(self.path)'
                           image:
                             description: image is the container image of the sidecar,
@@ -1044,8 +1057,8 @@ spec:
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                   type: string
                                   x-kubernetes-validations:
-                                  - message: 'the name of a port has a letter and
-                                      no ''--'': use a name such as http'
+                                  - message: a port name must contain a letter and
+                                      must not contain '--'. Use a name such as http
                                     optionalOldSelf: true
                                     rule: self.matches('[a-z]') && !self.contains('--')
                                       || oldSelf.hasValue()
@@ -1138,7 +1151,7 @@ spec:
                       maxLength: 20
                       type: string
                       x-kubernetes-validations:
-                      - message: timeout is a time such as 30m or 2h
+                      - message: timeout must be a duration such as 30m or 2h
                         rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
                           > duration('0s')
                     tolerations:
@@ -1197,7 +1210,8 @@ spec:
               migration:
                 description: |-
                   migration is a command that prepares the database for a new image. It runs once for each image, before any other
-                  pod is updated to that image. It also runs when you change this block or replace the database.
+                  pod is updated to that image. It also runs when you change this block, or replace the database or volume that it
+                  migrates.
                 properties:
                   args:
                     description: args are the arguments of the command. They are not
@@ -1408,8 +1422,9 @@ spec:
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
-                    - message: 'the operator sets this annotation of a process: use
-                        another key'
+                    - message: podAnnotations contains a key that is reserved for
+                        the operator. Do not set defaults, secrets-hash or files-hash
+                        under platform.steward.sh/
                       rule: '!(''platform.steward.sh/defaults'' in self || ''platform.steward.sh/secrets-hash''
                         in self || ''platform.steward.sh/files-hash'' in self)'
                   podLabels:
@@ -1421,8 +1436,9 @@ spec:
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
-                    - message: 'the operator sets this label of a process: use another
-                        key'
+                    - message: podLabels contains a key that is reserved for the operator.
+                        Do not set name, instance or managed-by under app.kubernetes.io/,
+                        or application, process-of or volume under platform.steward.sh/
                       rule: '!(''app.kubernetes.io/name'' in self || ''app.kubernetes.io/instance''
                         in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
                         in self || ''platform.steward.sh/process-of'' in self || ''platform.steward.sh/volume''
@@ -1500,8 +1516,9 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: 'limits.memory is a size such as 512Mi: 512m is half
-                        a byte, and a number without a unit counts bytes'
+                    - message: 'limits.memory must be a size such as 512Mi. Check
+                        the unit: 512m means about half a byte, and a number without
+                        a unit means bytes'
                       rule: '!has(self.limits) || !(''memory'' in self.limits) ||
                         [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
                         : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
@@ -1626,8 +1643,8 @@ spec:
                             - name
                             type: object
                             x-kubernetes-validations:
-                            - message: 'a variable has value or valueFrom: remove
-                                one'
+                            - message: a variable cannot have both value and valueFrom.
+                                Remove one of them
                               rule: '!has(self.value) || !has(self.valueFrom)'
                           maxItems: 64
                           type: array
@@ -1726,11 +1743,12 @@ spec:
                               type: integer
                           type: object
                           x-kubernetes-validations:
-                          - message: a health check has one of path, command and grpc
+                          - message: a health check must set exactly one of path,
+                              command and grpc
                             rule: '(has(self.path) ? 1 : 0) + (has(self.command) ?
                               1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
-                          - message: 'livenessPath is only for HTTP checks: set path
-                              too, or use liveness'
+                          - message: livenessPath only applies to HTTP checks. Set
+                              path too, or use liveness instead
                             rule: '!has(self.livenessPath) || has(self.path)'
                         image:
                           description: image is the container image of the sidecar,
@@ -1773,8 +1791,8 @@ spec:
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'the name of a port has a letter and no
-                                    ''--'': use a name such as http'
+                                - message: a port name must contain a letter and must
+                                    not contain '--'. Use a name such as http
                                   optionalOldSelf: true
                                   rule: self.matches('[a-z]') && !self.contains('--')
                                     || oldSelf.hasValue()
@@ -1856,7 +1874,7 @@ spec:
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
-                    - message: timeout is a time such as 30m or 2h
+                    - message: timeout must be a duration such as 30m or 2h
                       rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
                         > duration('0s')
                   tolerations:
@@ -1905,8 +1923,8 @@ spec:
                     x-kubernetes-list-type: atomic
                 type: object
                 x-kubernetes-validations:
-                - message: 'the migration would start the workload itself: set command
-                    or args'
+                - message: the migration would run the same program as the workload.
+                    Set command or args
                   rule: has(self.command) || has(self.args) || has(self.image) ||
                     has(self.env)
               network:
@@ -2052,8 +2070,8 @@ spec:
                         type: string
                     type: object
                     x-kubernetes-validations:
-                    - message: 'statusLabel is a label of requestCounter: set that,
-                        too'
+                    - message: statusLabel requires requestCounter, because it names
+                        a label of that metric. Set requestCounter too
                       rule: '!has(self.statusLabel) || has(self.requestCounter)'
                   objectives:
                     description: |-
@@ -2068,7 +2086,7 @@ spec:
                         maxLength: 6
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
-                        - message: availability is a percentage from 95 to 99.99,
+                        - message: availability must be a percentage from 95 to 99.99,
                             such as 99 or "99.9"
                           rule: 'type(self) == int ? self >= 95 && self <= 99 : self.matches(''^9[5-9]([.][0-9]{1,3})?$'')
                             && double(self) <= 99.99'
@@ -2079,7 +2097,8 @@ spec:
                         maxLength: 16
                         type: string
                         x-kubernetes-validations:
-                        - message: latencyP99 is a time such as 300ms or 1.5s
+                        - message: latencyP99 must be a duration such as 300ms or
+                            1.5s
                           rule: self.matches('^[0-9]{1,5}([.][0-9]{1,3})?(ms|s)$')
                             && duration(self) > duration('0s')
                     type: object
@@ -2165,8 +2184,8 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: 'secretRef is a queue of your own, which the operator does
-                    not manage: remove the other fields'
+                - message: secretRef selects an existing queue that the operator does
+                    not manage, so the other queue settings do not apply. Remove them
                   rule: '!has(self.secretRef) || !(has(self.size) || has(self.highAvailability)
                     || has(self.deletionPolicy))'
               rollout:
@@ -2186,12 +2205,12 @@ spec:
                   timeout:
                     description: |-
                       timeout is how long a rollout may make no progress before it counts as failed. The timer starts after the
-                      migration has finished. If an old pod must terminate before its replacement starts, the timer also waits for
-                      that. Defaults to 10m.
+                      migration has finished. If an old pod must terminate before its replacement starts, the timer only starts once
+                      the old pod is gone. Defaults to 10m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
-                    - message: timeout is a time such as 30m or 2h
+                    - message: timeout must be a duration such as 30m or 2h
                       rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
                         > duration('0s')
                 type: object
@@ -2365,7 +2384,7 @@ spec:
                 - maxReplicas
                 type: object
                 x-kubernetes-validations:
-                - message: minReplicas is larger than maxReplicas
+                - message: minReplicas must not be greater than maxReplicas
                   rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
               suspended:
                 description: |-
@@ -2418,9 +2437,10 @@ spec:
                         maxLength: 64
                         type: string
                         x-kubernetes-validations:
-                        - message: schedule is minute (0-59), hour (0-23), day, month
-                            and weekday, such as "30 2 * * *" for every day at 02:30,
-                            or @daily
+                        - message: schedule must be a cron expression with the fields
+                            minute (0-59), hour (0-23), day, month and weekday, such
+                            as "30 2 * * *" for every day at 02:30, or a macro like
+                            @daily
                           optionalOldSelf: true
                           rule: self.matches('(?i)^((([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,)*([*?]|([0-5]?[0-9])(-([0-5]?[0-9]))?)(/0*[1-9][0-9]*)?,?
                             +(([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,)*([*?]|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/0*[1-9][0-9]*)?,?
@@ -2452,8 +2472,8 @@ spec:
                     minProperties: 1
                     type: object
                     x-kubernetes-validations:
-                    - message: 'each key is a name, and each value another absolute
-                        path, as in media: /app/media'
+                    - message: 'each key must be a directory name, and each value
+                        a unique absolute mount path, as in media: /app/media'
                       rule: self.all(k, k.matches('^[A-Za-z0-9][-A-Za-z0-9_.]{0,62}$')
                         && self[k].startsWith('/') && self.exists_one(l, self[l] ==
                         self[k]))
@@ -2476,7 +2496,8 @@ spec:
                         maxLength: 40
                         type: string
                         x-kubernetes-validations:
-                        - message: time has a date, a time and a zone, such as "2026-12-20T10:00:00Z"
+                        - message: time must include a date, a time and a time zone,
+                            such as "2026-12-20T10:00:00Z"
                           rule: self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$')
                             && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
                     required:
@@ -2494,7 +2515,7 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: storage is a size such as 20Gi, and at least 100Mi
+                    - message: storage must be a size of at least 100Mi, such as 20Gi
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
                 required:
                 - paths
@@ -2777,11 +2798,12 @@ spec:
                           type: integer
                       type: object
                       x-kubernetes-validations:
-                      - message: a health check has one of path, command and grpc
+                      - message: a health check must set exactly one of path, command
+                          and grpc
                         rule: '(has(self.path) ? 1 : 0) + (has(self.command) ? 1 :
                           0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
-                      - message: 'livenessPath is only for HTTP checks: set path too,
-                          or use liveness'
+                      - message: livenessPath only applies to HTTP checks. Set path
+                          too, or use liveness instead
                         rule: '!has(self.livenessPath) || has(self.path)'
                     image:
                       description: |-
@@ -2797,8 +2819,8 @@ spec:
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                       x-kubernetes-validations:
-                      - message: 'the operator uses this name for another part of
-                          the Application: choose another'
+                      - message: this name is reserved for another part of the Application.
+                          Choose a different name
                         rule: '!(self in [''db'', ''db-r'', ''db-ro'', ''db-rw'',
                           ''cache'', ''queue'', ''queue-nodes'', ''files'', ''data'',
                           ''migration''])'
@@ -2826,8 +2848,9 @@ spec:
                       maxProperties: 32
                       type: object
                       x-kubernetes-validations:
-                      - message: 'the operator sets this annotation of a process:
-                          use another key'
+                      - message: podAnnotations contains a key that is reserved for
+                          the operator. Do not set defaults, secrets-hash or files-hash
+                          under platform.steward.sh/
                         rule: '!(''platform.steward.sh/defaults'' in self || ''platform.steward.sh/secrets-hash''
                           in self || ''platform.steward.sh/files-hash'' in self)'
                     podLabels:
@@ -2839,8 +2862,10 @@ spec:
                       maxProperties: 32
                       type: object
                       x-kubernetes-validations:
-                      - message: 'the operator sets this label of a process: use another
-                          key'
+                      - message: podLabels contains a key that is reserved for the
+                          operator. Do not set name, instance or managed-by under
+                          app.kubernetes.io/, or application, process-of or volume
+                          under platform.steward.sh/
                         rule: '!(''app.kubernetes.io/name'' in self || ''app.kubernetes.io/instance''
                           in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
                           in self || ''platform.steward.sh/process-of'' in self ||
@@ -2872,8 +2897,8 @@ spec:
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
                             x-kubernetes-validations:
-                            - message: 'the name of a port has a letter and no ''--'':
-                                use a name such as http'
+                            - message: a port name must contain a letter and must
+                                not contain '--'. Use a name such as http
                               optionalOldSelf: true
                               rule: self.matches('[a-z]') && !self.contains('--')
                                 || oldSelf.hasValue()
@@ -2976,8 +3001,9 @@ spec:
                           type: object
                       type: object
                       x-kubernetes-validations:
-                      - message: 'limits.memory is a size such as 512Mi: 512m is half
-                          a byte, and a number without a unit counts bytes'
+                      - message: 'limits.memory must be a size such as 512Mi. Check
+                          the unit: 512m means about half a byte, and a number without
+                          a unit means bytes'
                         rule: '!has(self.limits) || !(''memory'' in self.limits) ||
                           [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
                           : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
@@ -3041,7 +3067,7 @@ spec:
                       - maxReplicas
                       type: object
                       x-kubernetes-validations:
-                      - message: minReplicas is larger than maxReplicas
+                      - message: minReplicas must not be greater than maxReplicas
                         rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
                     sidecars:
                       description: sidecars are additional containers in the pods
@@ -3161,8 +3187,8 @@ spec:
                               - name
                               type: object
                               x-kubernetes-validations:
-                              - message: 'a variable has value or valueFrom: remove
-                                  one'
+                              - message: a variable cannot have both value and valueFrom.
+                                  Remove one of them
                                 rule: '!has(self.value) || !has(self.valueFrom)'
                             maxItems: 64
                             type: array
@@ -3261,13 +3287,13 @@ spec:
                                 type: integer
                             type: object
                             x-kubernetes-validations:
-                            - message: a health check has one of path, command and
-                                grpc
+                            - message: a health check must set exactly one of path,
+                                command and grpc
                               rule: '(has(self.path) ? 1 : 0) + (has(self.command)
                                 ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) ==
                                 1'
-                            - message: 'livenessPath is only for HTTP checks: set
-                                path too, or use liveness'
+                            - message: livenessPath only applies to HTTP checks. Set
+                                path too, or use liveness instead
                               rule: '!has(self.livenessPath) || has(self.path)'
                           image:
                             description: image is the container image of the sidecar,
@@ -3310,8 +3336,8 @@ spec:
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                   type: string
                                   x-kubernetes-validations:
-                                  - message: 'the name of a port has a letter and
-                                      no ''--'': use a name such as http'
+                                  - message: a port name must contain a letter and
+                                      must not contain '--'. Use a name such as http
                                     optionalOldSelf: true
                                     rule: self.matches('[a-z]') && !self.contains('--')
                                       || oldSelf.hasValue()
@@ -3443,8 +3469,8 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: 'path and healthCheck lead to the first port of the worker:
-                      add ports'
+                  - message: path and healthCheck use the first port of the worker,
+                      but the worker has no ports. Add ports
                     rule: has(self.ports) && size(self.ports) > 0 || has(self.sidecars)
                       && self.sidecars.exists(s, has(s.ports) && size(s.ports) > 0)
                       || !has(self.path) && (!has(self.healthCheck) || has(self.healthCheck.port)
@@ -3745,7 +3771,8 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                     x-kubernetes-validations:
-                    - message: 'two names differ only in case: rename one'
+                    - message: two variable names differ only in upper and lower case.
+                        Rename one of them
                       rule: self.all(k, self.exists_one(l, l.name.lowerAscii() ==
                         k.name.lowerAscii()))
                   healthCheck:
@@ -3832,11 +3859,12 @@ spec:
                         type: integer
                     type: object
                     x-kubernetes-validations:
-                    - message: a health check has one of path, command and grpc
+                    - message: a health check must set exactly one of path, command
+                        and grpc
                       rule: '(has(self.path) ? 1 : 0) + (has(self.command) ? 1 : 0)
                         + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
-                    - message: 'livenessPath is only for HTTP checks: set path too,
-                        or use liveness'
+                    - message: livenessPath only applies to HTTP checks. Set path
+                        too, or use liveness instead
                       rule: '!has(self.livenessPath) || has(self.path)'
                   image:
                     description: |-
@@ -3846,8 +3874,8 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: image is a name such as ghcr.io/org/app:v1.0.0, without
-                        spaces
+                    - message: image must be an image reference such as ghcr.io/org/app:v1.0.0,
+                        without spaces
                       rule: '!self.matches(''[ \t\n]'')'
                   imagePullSecrets:
                     description: |-
@@ -3894,8 +3922,8 @@ spec:
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
-                    - message: 'the operator sets platform.steward.sh/*: use other
-                        keys'
+                    - message: annotations with the prefix platform.steward.sh/ are
+                        reserved for the operator. Use other keys
                       rule: self.all(k, !k.startsWith('platform.steward.sh/'))
                   podLabels:
                     additionalProperties:
@@ -3905,9 +3933,9 @@ spec:
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
-                    - message: 'the labels app.kubernetes.io/name, instance, managed-by
-                        and platform.steward.sh/* are set by the operator: use other
-                        keys'
+                    - message: the labels app.kubernetes.io/name, app.kubernetes.io/instance,
+                        app.kubernetes.io/managed-by and platform.steward.sh/* are
+                        reserved for the operator. Use other keys
                       rule: self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',
                         'app.kubernetes.io/managed-by']) && !k.startsWith('platform.steward.sh/'))
                   ports:
@@ -3936,8 +3964,8 @@ spec:
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                           x-kubernetes-validations:
-                          - message: 'the name of a port has a letter and no ''--'':
-                              use a name such as http'
+                          - message: a port name must contain a letter and must not
+                              contain '--'. Use a name such as http
                             optionalOldSelf: true
                             rule: self.matches('[a-z]') && !self.contains('--') ||
                               oldSelf.hasValue()
@@ -4046,8 +4074,9 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: 'limits.memory is a size such as 512Mi: 512m is half
-                        a byte, and a number without a unit counts bytes'
+                    - message: 'limits.memory must be a size such as 512Mi. Check
+                        the unit: 512m means about half a byte, and a number without
+                        a unit means bytes'
                       optionalOldSelf: true
                       rule: '!has(self.limits) || !(''memory'' in self.limits) ||
                         [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
@@ -4110,8 +4139,8 @@ spec:
                     maxProperties: 16
                     type: object
                     x-kubernetes-validations:
-                    - message: 'the key is an absolute path, and the value names a
-                        Secret, as in /etc/tls: shop-tls'
+                    - message: 'each key must be an absolute path, and each value
+                        the name of a Secret, as in /etc/tls: shop-tls'
                       rule: self.all(path, path.startsWith('/'))
                   securityProfile:
                     default: Baseline
@@ -4132,7 +4161,8 @@ spec:
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
-                    - message: 'the operator sets terdut.ryuvia.com/*: use other keys'
+                    - message: annotations with the prefix terdut.ryuvia.com/ are
+                        reserved for the operator. Use other keys
                       rule: self.all(k, !k.startsWith('terdut.ryuvia.com/'))
                   sidecars:
                     description: sidecars are additional containers in the workload's
@@ -4247,8 +4277,8 @@ spec:
                             - name
                             type: object
                             x-kubernetes-validations:
-                            - message: 'a variable has value or valueFrom: remove
-                                one'
+                            - message: a variable cannot have both value and valueFrom.
+                                Remove one of them
                               rule: '!has(self.value) || !has(self.valueFrom)'
                           maxItems: 64
                           type: array
@@ -4347,11 +4377,12 @@ spec:
                               type: integer
                           type: object
                           x-kubernetes-validations:
-                          - message: a health check has one of path, command and grpc
+                          - message: a health check must set exactly one of path,
+                              command and grpc
                             rule: '(has(self.path) ? 1 : 0) + (has(self.command) ?
                               1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
-                          - message: 'livenessPath is only for HTTP checks: set path
-                              too, or use liveness'
+                          - message: livenessPath only applies to HTTP checks. Set
+                              path too, or use liveness instead
                             rule: '!has(self.livenessPath) || has(self.path)'
                         image:
                           description: image is the container image of the sidecar,
@@ -4394,8 +4425,8 @@ spec:
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                 type: string
                                 x-kubernetes-validations:
-                                - message: 'the name of a port has a letter and no
-                                    ''--'': use a name such as http'
+                                - message: a port name must contain a letter and must
+                                    not contain '--'. Use a name such as http
                                   optionalOldSelf: true
                                   rule: self.matches('[a-z]') && !self.contains('--')
                                     || oldSelf.hasValue()
@@ -4540,45 +4571,48 @@ spec:
             - team
             type: object
             x-kubernetes-validations:
-            - message: 'scaling, route and observability need workload: add it, or
-                remove them'
+            - message: scaling, route and observability require a workload. Add workload,
+                or remove these fields
               rule: has(self.workload) || !(has(self.scaling) || has(self.route) ||
                 has(self.observability))
-            - message: 'onCall has nothing to watch: add workload, database, cache
-                or queue'
+            - message: onCall requires something to monitor. Add a workload, or a
+                database, cache or queue without secretRef
               rule: '!has(self.onCall) || has(self.workload) || has(self.database)
                 && !has(self.database.secretRef) || has(self.cache) && !has(self.cache.secretRef)
                 || has(self.queue) && !has(self.queue.secretRef)'
-            - message: 'migration, workers, jobs and volume need workload: add it,
-                or remove them'
+            - message: migration, workers, jobs and volume require a workload. Add
+                workload, or remove these fields
               rule: has(self.workload) || !(has(self.migration) || has(self.workers)
                 || has(self.jobs) || has(self.volume))
-            - message: 'a workload with a volume has one pod: remove scaling and workload.replicas,
-                set volume.shared for a new volume, or keep the files in a bucket'
+            - message: a workload can run only one pod if its volume is not shared.
+                Remove scaling and workload.replicas. To run several pods, set volume.shared
+                for a new volume, or store the files in object storage
               rule: '!has(self.volume) || has(self.volume.shared) && self.volume.shared
                 || !has(self.scaling) && (!has(self.workload) || !has(self.workload.replicas)
                 || self.workload.replicas <= 1)'
             - message: 'a worker and a job have the same name: rename one'
               rule: '!has(self.workers) || !has(self.jobs) || self.workers.all(w,
                 self.jobs.all(j, j.name != w.name))'
-            - message: 'route leads to the first port of the workload: add workload.ports'
+            - message: route requires a port, because requests are sent to the first
+                port of the workload. Add workload.ports
               rule: '!has(self.route) || !has(self.workload) || has(self.workload.ports)
                 && size(self.workload.ports) > 0 || has(self.workload.sidecars) &&
                 self.workload.sidecars.exists(s, has(s.ports) && size(s.ports) > 0)'
-            - message: 'observability.metrics.port is the name or number of a port:
-                choose one of workload.ports, or add it there'
+            - message: observability.metrics.port must be the name or number of a
+                port of the workload or its sidecars. Choose one of these ports, or
+                add the port to workload.ports
               rule: '!has(self.observability) || !has(self.observability.metrics)
                 || !has(self.observability.metrics.port) || !has(self.workload) ||
                 [string(self.observability.metrics.port)].all(port, has(self.workload.ports)
                 && self.workload.ports.exists(p, port in [p.name, string(p.containerPort)])
                 || has(self.workload.sidecars) && self.workload.sidecars.exists(s,
                 has(s.ports) && s.ports.exists(p, port in [p.name, string(p.containerPort)])))'
-            - message: 'tier critical has a highly available database: remove database.highAvailability,
-                or choose another tier'
+            - message: the critical tier requires a highly available database. Remove
+                database.highAvailability, or choose another tier
               rule: self.tier != 'critical' || !has(self.database) || !has(self.database.highAvailability)
                 || self.database.highAvailability
-            - message: 'tier critical has backups: remove database.backup.enabled,
-                or choose another tier'
+            - message: the critical tier requires database backups. Remove database.backup.enabled,
+                or choose another tier
               rule: self.tier != 'critical' || !has(self.database) || !has(self.database.backup)
                 || !has(self.database.backup.enabled) || self.database.backup.enabled
           status:
@@ -4840,15 +4874,16 @@ spec:
                         maxLength: 40
                         type: string
                         x-kubernetes-validations:
-                        - message: time has a date, a time and a zone, such as "2026-12-20T10:00:00Z"
+                        - message: time must include a date, a time and a time zone,
+                            such as "2026-12-20T10:00:00Z"
                           rule: self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$')
                             && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
                     required:
                     - archive
                     type: object
                     x-kubernetes-validations:
-                    - message: 'backup and time each say where the restore ends: remove
-                        one'
+                    - message: backup and time cannot both be set, because each selects
+                        the point to restore to. Remove one of them
                       rule: '!has(self.backup) || !has(self.time)'
                   version:
                     description: version is the PostgreSQL major version of the database's
@@ -4967,7 +5002,7 @@ spec:
                   replicas:
                     description: |-
                       replicas is the number of workload pods that results from the spec and the tier. An autoscaler may run a
-                      different number.
+                      different number. It is omitted while the Application is suspended.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
@@ -4992,8 +5027,8 @@ spec:
                 type: string
               protected:
                 description: |-
-                  protected lists the database and the volume once they have been ready with the deletion policy Retain. If a
-                  listed object disappears, the operator does not replace it with an empty one.
+                  protected lists the data that the operator never replaces with an empty database or volume if it disappears. The
+                  database and the volume are each added once they have been ready with the deletion policy Retain.
                 items:
                   description: ProtectedData identifies a database or volume that
                     the operator must not replace with an empty one if it disappears.
@@ -5146,7 +5181,8 @@ spec:
                         maxLength: 40
                         type: string
                         x-kubernetes-validations:
-                        - message: time has a date, a time and a zone, such as "2026-12-20T10:00:00Z"
+                        - message: time must include a date, a time and a time zone,
+                            such as "2026-12-20T10:00:00Z"
                           rule: self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$')
                             && timestamp(self) > timestamp('2000-01-01T00:00:00Z')
                     required:
@@ -5165,11 +5201,12 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name becomes the name of Services: use at most 40 lower
-            case letters, digits and ''-'', beginning with a letter'
+        - message: metadata.name is used in the names of Services, so it must begin
+            with a letter, end with a letter or digit, and contain at most 40 lower
+            case letters, digits and '-'
           rule: size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
-        - message: 'a CronJob is named <application>-<job>, with at most 52 characters:
-            shorten the name of the job'
+        - message: the name of a job is too long. Its CronJob is named <application>-<job>,
+            which must not exceed 52 characters. Shorten the job's name
           rule: '!has(self.spec.jobs) || self.spec.jobs.all(j, size(self.metadata.name)
             + size(j.name) < 52)'
     served: true

@@ -33,7 +33,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          AppClass contains the platform team's rules for sandboxes, such as their network policies, limits and budget. Each
+          AppClass contains the platform team's rules for sandboxes, including their network policies, limits and budget. Each
           App refers to one AppClass.
         properties:
           apiVersion:
@@ -117,7 +117,8 @@ spec:
                     maxLength: 32
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: cpu is a number of cores such as 4, "0.5" or 500m
+                    - message: cpu must be a positive number of cores, such as 4,
+                        "0.5" or 500m
                       rule: 'type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity(''0''))'
                   memory:
                     description: memory limits the total memory of all pods in the
@@ -125,8 +126,9 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'memory is a size such as 512Mi or 8Gi: 512m is half
-                        a byte, and a number without a unit counts bytes'
+                    - message: 'memory must be a size such as 512Mi or 8Gi. Check
+                        the unit: 512m means about half a byte, and a number without
+                        a unit means bytes'
                       optionalOldSelf: true
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi'))
                         || oldSelf.hasValue() && oldSelf.value() == self
@@ -136,8 +138,8 @@ spec:
                     maxLength: 16
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: monthlyCost is a number without a currency, such as
-                        150 or "99.50"
+                    - message: monthlyCost must be a positive number without a currency,
+                        such as 150 or "99.50"
                       rule: 'type(self) == int ? self > 0 : self.matches(''^[0-9]+([.][0-9]+)?$'')
                         && double(self) > 0.0'
                   pods:
@@ -152,11 +154,11 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: storage is a size such as 20Gi
+                    - message: storage must be a size such as 20Gi
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))
                 type: object
                 x-kubernetes-validations:
-                - message: caps needs cpu, memory, storage and pods
+                - message: caps must set cpu, memory, storage and pods
                   rule: has(self.cpu) && has(self.memory) && has(self.storage) &&
                     has(self.pods)
               cost:
@@ -209,7 +211,8 @@ spec:
                   pattern: ^[0-9]+([.][0-9]+)?([KMGTP]i|[mkMGTP])?$
                   x-kubernetes-int-or-string: true
                   x-kubernetes-validations:
-                  - message: a limit is a number or a size, such as 0, 20 or 10Gi
+                  - message: a limit must be a number or a size that is not negative,
+                      such as 0, 20 or 10Gi
                     rule: '!string(self).startsWith(''-'')'
                 description: |-
                   extraCaps sets additional limits for each sandbox. The keys are the resource names of a ResourceQuota, such as
@@ -240,8 +243,8 @@ spec:
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
-                    - message: 'namespace is the name of a namespace, such as app-__APP__:
-                        use lower case letters, digits, ''-'' and __APP__'
+                    - message: namespace must be a valid namespace name, such as app-__APP__.
+                        Use only lower case letters, digits, '-' and __APP__
                       optionalOldSelf: true
                       rule: self.matches('^(([a-z0-9]|__APP__|[$][{][^}]+[}])(-*([a-z0-9]|__APP__|[$][{][^}]+[}]))*)?$')
                         || oldSelf.hasValue() && oldSelf.value() == self
@@ -298,7 +301,8 @@ spec:
                 - url
                 type: object
                 x-kubernetes-validations:
-                - message: 'repository is owner/name: only provider GitLab has subgroups'
+                - message: repository must have the form owner/name. Subgroups are
+                    only supported if provider is GitLab
                   rule: self.repository.matches('^[^/]+/[^/]+$') || has(self.provider)
                     && self.provider == 'GitLab'
               policies:

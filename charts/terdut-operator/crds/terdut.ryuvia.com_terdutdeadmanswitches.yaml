@@ -88,14 +88,16 @@ spec:
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: matcher is label=value pairs separated by commas, without
-                    braces, =~ and !=, such as alertname=Watchdog,cluster=prod
+                - message: matcher must consist of comma-separated label=value pairs,
+                    such as alertname=Watchdog,cluster=prod. Braces, =~ and != are
+                    not supported
                   optionalOldSelf: true
                   rule: self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *"([^"\\]|\\.)*"
                     *|[^=~,"\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *"([^"\\]|\\.)*"
                     *|[^=~,"\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value()
                     == self)
-                - message: a comma is missing between two pairs, as in alertname=Watchdog,cluster=prod
+                - message: a comma is missing between two label=value pairs. Separate
+                    them as in alertname=Watchdog,cluster=prod
                   optionalOldSelf: true
                   rule: '!self.matches(r''^([^"]*,)? *(alertname=[^ ,"]+ +[a-zA-Z0-9_]+|[^"]*[^
                     ,"] +alertname)='') || oldSelf.hasValue() && oldSelf.value() ==
@@ -140,8 +142,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: 'not a duration: use h, m and s, such as 24h or 1h30m,
-                    and more than 0s'
+                - message: must be a duration longer than 0s with the units h, m and
+                    s, such as 24h or 1h30m
                   rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                     && duration(self) > duration('0s')
             required:
@@ -181,8 +183,8 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'not a duration: use h, m and s, such as 24h or 1h30m,
-                        and more than 0s'
+                    - message: must be a duration longer than 0s with the units h,
+                        m and s, such as 24h or 1h30m
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                         && duration(self) > duration('0s')
                 required:

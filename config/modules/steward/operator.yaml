@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/version: "v0.10.0"
-# The Deployment mounts the token itself. Other pods with this account do not get it by default.
+# The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -262,7 +262,7 @@ rules:
     - patch
     - watch
 ---
-# For people. The label adds it to a role of Kubernetes, and to those above.
+# This role is for users. Its aggregate-to label adds its rules to a built-in role, and to the roles that include it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -284,7 +284,7 @@ rules:
     - patch
     - update
 ---
-# For people. The label adds it to a role of Kubernetes, and to those above.
+# This role is for users. Its aggregate-to label adds its rules to a built-in role, and to the roles that include it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -401,7 +401,7 @@ subjects:
     name: terdut-operator-steward
     namespace: steward-system
 ---
-# The lease of the replica that works, and the Events about it.
+# This role lets the operator manage its leader election lease and record Events about it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -457,7 +457,7 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/version: "v0.10.0"
 spec:
-  # Headless, so that Prometheus reads every replica.
+  # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
   selector:
     app.kubernetes.io/name: terdut-operator-steward

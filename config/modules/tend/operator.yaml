@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/version: "v0.10.0"
-# The Deployment mounts the token itself. Other pods with this account do not get it by default.
+# The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -199,8 +199,9 @@ rules:
     verbs:
     - update
 ---
-# The owner of a sandbox gets this role in it, from the operator: the rights of the role edit, without those that open the
-# perimeter, raise the quota, lend the rights of others, or start what a suspension does not stop.
+# The operator grants this role to the owner of a sandbox, in the namespace of that sandbox. It is based on the built-in
+# edit role. It omits the permissions that would let the owner open the network perimeter, raise the quota, use the
+# permissions of others, or start workloads that a suspension does not stop.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -280,7 +281,7 @@ rules:
     resources: [terdutalertsources]
     verbs: [get, list, watch]
 ---
-# For people with an idea. The admission policies keep them from the Apps of others.
+# This role lets users create and manage Apps. The admission policies prevent them from changing other users' Apps.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -314,7 +315,7 @@ subjects:
     name: terdut-operator-tend
     namespace: tend-system
 ---
-# The lease of the replica that works, and the Events about it.
+# This role lets the operator manage its leader election lease and record Events about it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -370,7 +371,7 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/version: "v0.10.0"
 spec:
-  # Headless, so that Prometheus reads every replica.
+  # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
   selector:
     app.kubernetes.io/name: terdut-operator-tend
@@ -479,7 +480,7 @@ spec:
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
 ---
-# Who created an App, and who asked for its promotion, is who the API server says.
+# Ensures that the requestedBy fields of an App name the authenticated users who created it and requested its promotion.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -506,13 +507,14 @@ spec:
     - expression: >-
         object.spec.?requestedBy.orValue('') == variables.creator || authorizer.group('tendtech.io').resource('apps').check('administer').allowed()
       messageExpression: >-
-        'spec.requestedBy is who creates the App: set it to "' + variables.creator + '"'
+        'spec.requestedBy must be the user who creates the App. Set it to "' + variables.creator + '"'
     - expression: >-
         !has(object.spec.promotion) || object.spec.promotion.?requestedBy.orValue('') == variables.promoter || authorizer.group('tendtech.io').resource('apps').check('administer').allowed()
       messageExpression: >-
-        'spec.promotion.requestedBy is who asks for the promotion: set it to "' + variables.promoter + '"'
+        'spec.promotion.requestedBy must be the user who requests the promotion. Set it to "' + variables.promoter + '"'
 ---
-# An App belongs to its owner. The operator may administer all of them.
+# Allows only the owner to change or delete an App. Users with the administer verb on Apps, including the operator, are
+# exempt.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -526,7 +528,7 @@ spec:
     resourceRules:
       - {apiGroups: [tendtech.io], apiVersions: ["*"], resources: [apps], operations: [CREATE, UPDATE, DELETE]}
   matchConditions:
-    # The garbage collector, which removes finalizers of its own.
+    # Exempts Kubernetes controllers, because the garbage collector must be able to remove its own finalizers.
     - name: not-kubernetes
       expression: >-
         !('system:serviceaccounts:kube-system' in request.userInfo.groups || request.userInfo.username == 'system:kube-controller-manager')
@@ -542,40 +544,51 @@ spec:
         request.operation == 'CREATE' || request.userInfo.username == variables.owner
         || oldObject.spec.?owner.?group.orValue('') in request.userInfo.groups
       messageExpression: >-
-        'App ' + request.name + ' belongs to ' + variables.owner + ': only the owner, and who may administer Apps, can change or delete it'
+        'App ' + request.name + ' belongs to ' + variables.owner
+        + '. Only its owner, members of spec.owner.group and App administrators can change or delete it'
       reason: Forbidden
     - expression: >-
         request.operation != 'DELETE' || oldObject.spec.?deletionPolicy.orValue('Retain') == 'Delete'
       message: >-
-        with the deletion policy Retain, the sandbox would run on without a budget: set spec.deletionPolicy to Delete, or ask the platform team
+        the App cannot be deleted while its deletion policy is Retain, because the sandbox would keep running without a
+        budget. To delete the sandbox and its data too, set spec.deletionPolicy to Delete. Otherwise, ask the platform
+        team to delete the App
       reason: Forbidden
-    # An App that Tend stored has no class yet.
+    # An App that was stored by the original Tend operator has no classRef yet, so its class may be set once.
     - expression: >-
         request.operation != 'UPDATE' || !has(oldObject.spec.classRef) || object.spec.classRef == oldObject.spec.classRef
       messageExpression: >-
-        'classRef cannot change: set it to ' + oldObject.spec.classRef.name + ', or ask the platform team to move the App to another class'
+        'you cannot change spec.classRef. Set it back to ' + oldObject.spec.classRef.name
+        + ', or ask the platform team to move the App to another class'
       reason: Forbidden
-    # Without its finalizer, or with an owner that does not exist, an App would go and its sandbox run on.
+    # If an App lost its finalizer, or had an owner reference to a missing object, the App could disappear while its
+    # sandbox keeps running.
     - expression: >-
         request.operation == 'DELETE' || (request.operation == 'CREATE' ? !has(object.metadata.ownerReferences) :
         object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && object.metadata.?finalizers == oldObject.metadata.?finalizers)
       message: >-
-        finalizers and ownerReferences of an App keep its sandbox from running on without a budget: leave them as they are
+        you cannot set ownerReferences on an App or change its finalizers, because the App could then be deleted while
+        its sandbox keeps running without a budget. Leave both fields unchanged
       reason: Forbidden
     - expression: >-
         request.operation == 'DELETE' || object.metadata.?annotations.orValue({}).all(key, !key.startsWith('tendtech.io/') || key == 'tendtech.io/reconcile'
         || object.metadata.annotations[key] in ['', request.operation == 'CREATE' ? '' : oldObject.metadata.?annotations[?key].orValue('')])
       message: >-
-        annotations of tendtech.io, such as paused, or resume with a date, turn off the budget or report builds: ask the platform team to set them
+        you cannot set a value for a tendtech.io annotation other than tendtech.io/reconcile. These annotations describe
+        builds or can disable the budget, as tendtech.io/paused and a date in tendtech.io/resume do. Undo the change,
+        or ask the platform team to set the annotation
       reason: Forbidden
     - expression: >-
         request.operation != 'UPDATE' || ['tendtech.io/hold', 'tendtech.io/paused'].all(key,
         oldObject.metadata.?annotations[?key].orValue('') in ['', object.metadata.?annotations[?key].orValue('')])
       message: >-
-        the annotations tendtech.io/hold and tendtech.io/paused belong to the platform team: keep them, or ask it to remove them
+        only the platform team can change or remove the tendtech.io/hold and tendtech.io/paused annotations. Keep their
+        current values, or ask the platform team to remove them
       reason: Forbidden
 ---
-# By a name, an Ingress controller would lead people past the perimeter; by an address, nodes would send the traffic of others here.
+# Rejects two kinds of Service in sandboxes. With an ExternalName Service, an Ingress controller would forward requests
+# to targets outside the network perimeter. With externalIPs, nodes would send traffic that is meant for other
+# destinations to the sandbox.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -594,10 +607,12 @@ spec:
     - expression: >-
         object.spec.?type.orValue('') != 'ExternalName' && size(object.spec.?externalIPs.orValue([])) == 0
       message: >-
-        a Service in a sandbox leads to pods of the sandbox: remove externalIPs, and choose another type than ExternalName
+        a Service in a sandbox may only point to pods in that sandbox. Remove spec.externalIPs, and use a type other
+        than ExternalName
       reason: Forbidden
 ---
-# Of two routes with one host name the older wins, and a longer path always does: a sandbox could take the traffic of production.
+# Restricts the routes of a sandbox to its domain, so that it cannot take over production traffic. If two routes use the
+# same hostname, the one with the longer path wins. For equal paths, the older route wins.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -615,7 +630,8 @@ spec:
       - {apiGroups: [networking.k8s.io], apiVersions: ["*"], resources: [ingresses], operations: [CREATE, UPDATE]}
       - {apiGroups: [platform.steward.sh], apiVersions: ["*"], resources: [applications], operations: [CREATE, UPDATE]}
   matchConditions:
-    # What is older than the domain can still be suspended and deleted.
+    # Skips updates that do not change the routing, so that objects that predate the domain can still be suspended and
+    # deleted.
     - name: routing-changes
       expression: >-
         request.operation == 'CREATE' ||
@@ -626,13 +642,14 @@ spec:
         namespaceObject.metadata.?annotations[?'tendtech.io/domain'].orValue('')
     - name: spec
       expression: dyn(object.spec)
-    # An empty name stands for a rule that matches every host.
+    # An empty string in hosts represents a rule that matches every hostname.
     - name: hosts
       expression: >-
         request.kind.kind == 'Application' ? variables.spec.?route.?hostnames.orValue([]) :
         request.kind.kind == 'HTTPRoute' ? (size(variables.spec.?hostnames.orValue([])) > 0 ? variables.spec.hostnames : ['']) :
         has(variables.spec.defaultBackend) ? [''] : variables.spec.?rules.orValue([]).map(rule, rule.?host.orValue(''))
-    # The hosts that the request adds to spec.tls of an Ingress. cert-manager would issue their certificate to the owner.
+    # certificates lists the hosts that the request adds to spec.tls of an Ingress. They are checked because
+    # cert-manager would issue a certificate for them to the sandbox's owner.
     - name: certificates
       expression: >-
         variables.spec.?tls.orValue([]).map(tls, tls.?hosts.orValue([]).filter(host, request.operation == 'CREATE'
@@ -641,13 +658,15 @@ spec:
     - expression: >-
         variables.domain == '' || variables.hosts.all(host, ('.' + host).endsWith('.' + variables.domain))
       messageExpression: >-
-        'this sandbox routes only under ' + variables.domain + ': name each host, such as web.' + variables.domain
+        'hostnames in this sandbox must be within the domain ' + variables.domain
+        + '. Specify each hostname explicitly, such as web.' + variables.domain
       reason: Forbidden
     - expression: >-
         variables.domain == '' || request.kind.kind != 'Ingress'
         || variables.certificates.all(hosts, hosts.all(host, ('.' + host).endsWith('.' + variables.domain)))
       messageExpression: >-
-        'this sandbox routes only under ' + variables.domain + ': remove the other hosts from spec.tls'
+        'hostnames in this sandbox must be within the domain ' + variables.domain
+        + '. Remove all other hosts from spec.tls'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

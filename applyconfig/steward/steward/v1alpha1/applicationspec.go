@@ -27,7 +27,8 @@ type ApplicationSpecApplyConfiguration struct {
 	// provides only its database, cache and queue.
 	Workload *WorkloadApplyConfiguration `json:"workload,omitempty"`
 	// migration is a command that prepares the database for a new image. It runs once for each image, before any other
-	// pod is updated to that image. It also runs when you change this block or replace the database.
+	// pod is updated to that image. It also runs when you change this block, or replace the database or volume that it
+	// migrates.
 	Migration *MigrationApplyConfiguration `json:"migration,omitempty"`
 	// rollout defines when the rollout of a new revision counts as failed, and whether the operator then returns to the
 	// previous revision.

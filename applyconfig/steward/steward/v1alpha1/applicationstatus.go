@@ -37,8 +37,8 @@ type ApplicationStatusApplyConfiguration struct {
 	Backup *BackupStatusApplyConfiguration `json:"backup,omitempty"`
 	// drill describes the restore drills, which test the database backups by restoring them into a temporary copy.
 	Drill *DrillStatusApplyConfiguration `json:"drill,omitempty"`
-	// protected lists the database and the volume once they have been ready with the deletion policy Retain. If a
-	// listed object disappears, the operator does not replace it with an empty one.
+	// protected lists the data that the operator never replaces with an empty database or volume if it disappears. The
+	// database and the volume are each added once they have been ready with the deletion policy Retain.
 	Protected []ProtectedDataApplyConfiguration `json:"protected,omitempty"`
 	// retained lists the databases, queues and volumes that the operator kept after they were removed from the spec,
 	// such as "Cluster payments-db".

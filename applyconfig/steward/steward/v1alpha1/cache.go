@@ -16,18 +16,20 @@ type CacheApplyConfiguration struct {
 	// secretRef selects an existing cache that the operator does not manage for this Application. It refers to a Secret
 	// with the keys uri, host, port and password, of which only uri is required.
 	SecretRef *SecretRefApplyConfiguration `json:"secretRef,omitempty"`
-	// size selects the CPU and memory of each cache instance: small (250m, 512Mi), medium (1, 2Gi), large (4, 8Gi) or
-	// xlarge (8, 16Gi). Defaults to small.
+	// size selects the memory of each cache instance: small (512Mi), medium (2Gi), large (8Gi) or xlarge (16Gi). Keys
+	// can use three quarters of that memory. Defaults to small.
 	Size *stewardv1alpha1.Size `json:"size,omitempty"`
 	// evictionPolicy determines which keys are evicted when the cache is full: any key (allkeys-lru), only keys with an
 	// expiry (volatile-lru), or none (noeviction). Job queues need noeviction. Defaults to noeviction if storage is
 	// set, and to allkeys-lru otherwise.
 	EvictionPolicy *string `json:"evictionPolicy,omitempty"`
 	// storage is the size of a persistent volume that preserves the keys across restarts. By default, the keys are only
-	// kept in memory. Adding storage to an existing cache empties the cache.
+	// kept in memory. Adding storage to an existing cache empties the cache. You cannot add storage to an existing
+	// highly available cache, or remove storage from one.
 	Storage *string `json:"storage,omitempty"`
 	// highAvailability runs three cache instances and three Sentinels as a RedisFailover, which requires the Redis
-	// operator. Changing it starts an empty cache. Defaults to false in every tier.
+	// operator. Changing it starts an empty cache, and is rejected if the cache has storage. Defaults to false in every
+	// tier.
 	HighAvailability *bool `json:"highAvailability,omitempty"`
 	// deletionPolicy determines whether the cache's storage is kept or deleted when you remove this block or delete the
 	// Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier

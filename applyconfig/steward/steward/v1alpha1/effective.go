@@ -12,7 +12,7 @@ import (
 // Effective contains the settings that are in effect after the defaults of the tier have been applied to the spec.
 type EffectiveApplyConfiguration struct {
 	// replicas is the number of workload pods that results from the spec and the tier. An autoscaler may run a
-	// different number.
+	// different number. It is omitted while the Application is suspended.
 	Replicas *int32 `json:"replicas,omitempty"`
 	// databaseInstances is the number of PostgreSQL instances.
 	DatabaseInstances *int32 `json:"databaseInstances,omitempty"`

@@ -14,7 +14,7 @@ import (
 // AppClassApplyConfiguration represents a declarative configuration of the AppClass type for use
 // with apply.
 //
-// AppClass contains the platform team's rules for sandboxes, such as their network policies, limits and budget. Each
+// AppClass contains the platform team's rules for sandboxes, including their network policies, limits and budget. Each
 // App refers to one AppClass.
 type AppClassApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`

@@ -11,7 +11,8 @@ type DayApplyConfiguration struct {
 	Date *string `json:"date,omitempty"`
 	// amount is the cost of the sandbox on that day, in the currency that OpenCost uses.
 	Amount *string `json:"amount,omitempty"`
-	// others is the total cost of all other namespaces on that day. It is set once the day is closed.
+	// others is the total cost of all other namespaces on that day. It is set once the costs have been read after the
+	// end of the day.
 	Others *string `json:"others,omitempty"`
 	// closed is true if the amount was read after the day had ended.
 	Closed *bool `json:"closed,omitempty"`

@@ -14,7 +14,8 @@ import (
 // The validation rules for ntfyURL are declared on this type rather than on the field. When a rule on a field fails,
 // the API server includes the field's value in the error, and a rejected URL may contain a password.
 type ServerNotifyApplyConfiguration struct {
-	// ntfyURL is the base URL of the ntfy server that delivers pages. Without it, nobody is paged.
+	// ntfyURL is the base URL of the ntfy server that delivers pages. Without it, a server that the operator deploys
+	// cannot page anyone, unless you configure ntfy through extraEnv or args.
 	NtfyURL *string `json:"ntfyURL,omitempty"`
 	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached, such as oncall-fallback.
 	FallbackTopic *string `json:"fallbackTopic,omitempty"`

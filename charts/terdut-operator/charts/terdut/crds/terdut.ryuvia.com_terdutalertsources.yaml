@@ -124,8 +124,8 @@ spec:
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
-                - message: 'not a grace period: use h, m and s, such as 0s, 15m or
-                    1h30m'
+                - message: must be a grace period with the units h, m and s, such
+                    as 0s, 15m or 1h30m
                   rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
               teamRef:
                 description: |-
@@ -479,8 +479,9 @@ spec:
         x-kubernetes-validations:
         - message: 'metadata.name may have at most 200 characters: shorten it'
           rule: size(self.metadata.name) <= 200
-        - message: 'spec.existingKeySecretRef names the Secret that the operator writes:
-            keep the existing key in a Secret with another name'
+        - message: spec.existingKeySecretRef must not refer to the webhook Secret
+            that the operator writes. Store the existing key in a Secret with a different
+            name
           rule: '!has(self.spec.existingKeySecretRef) || self.spec.existingKeySecretRef.name
             != (has(self.spec.webhookSecretName) && self.spec.webhookSecretName !=
             "" ? self.spec.webhookSecretName : self.metadata.name + ''-terdut-webhook'')'

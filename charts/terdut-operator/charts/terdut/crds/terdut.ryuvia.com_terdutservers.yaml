@@ -1105,8 +1105,8 @@ spec:
                         x-kubernetes-map-type: atomic
                     type: object
                     x-kubernetes-validations:
-                    - message: 'selector is required with from: Selector and has no
-                        meaning otherwise: set both or neither'
+                    - message: selector is required if from is Selector, and must
+                        not be set otherwise
                       rule: has(self.selector) == (has(self.from) && self.from ==
                         'Selector')
                 type: object
@@ -1369,8 +1369,8 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'not a grace period: use h, m and s, such as 0s, 15m
-                        or 1h30m'
+                    - message: must be a grace period with the units h, m and s, such
+                        as 0s, 15m or 1h30m
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                   mode:
                     description: |-
@@ -1392,8 +1392,8 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'not a duration: use h, m and s, such as 24h or 1h30m,
-                        and more than 0s'
+                    - message: must be a duration longer than 0s with the units h,
+                        m and s, such as 24h or 1h30m
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                         && duration(self) > duration('0s')
                 type: object
@@ -1524,15 +1524,17 @@ spec:
                   rule: '[has(self.dsn) && self.dsn != "", has(self.postgresClusterRef),
                     has(self.cnpgClusterRef)].exists_one(x, x) || (oldSelf.hasValue()
                     && oldSelf.value() == self)'
-                - message: 'with cnpgClusterRef or postgresClusterRef the operator
-                    finds the password itself: remove passwordSecretRef'
+                - message: passwordSecretRef cannot be combined with cnpgClusterRef
+                    or postgresClusterRef, because the operator then looks up the
+                    password itself. Remove passwordSecretRef
                   rule: '!has(self.passwordSecretRef) || !has(self.passwordSecretRef.name)
                     || self.passwordSecretRef.name == "" || !(has(self.postgresClusterRef)
                     || has(self.cnpgClusterRef))'
                 - fieldPath: .dsn
-                  message: 'dsn is visible to everybody and must not contain a password:
-                    put it into a Secret and name that in passwordSecretRef (write
-                    an @ after the host as %40)'
+                  message: dsn must not contain a password, because anyone who can
+                    read this resource can see the URL. Store the password in a Secret,
+                    and refer to it in passwordSecretRef. If the URL contains an @
+                    after the host, write it as %40
                   rule: '!has(self.dsn) || !self.dsn.matches(''^[^/]*//([^/?#]*:[^/?#]*@|[^/?#]*[/?#].*@)'')'
                 - fieldPath: .dsn
                   message: dsn must be a URL such as postgres://user@host:5432/database?sslmode=require
@@ -1541,30 +1543,31 @@ spec:
                     || (oldSelf.hasValue() && has(oldSelf.value().dsn) && oldSelf.value().dsn
                     == self.dsn)'
                 - fieldPath: .dsn
-                  message: 'the query of dsn has name=value pairs joined by &, and
-                    none of password, passfile, sslpassword, host, hostaddr, service
-                    and servicefile: put the host into the URL and the password into
-                    passwordSecretRef'
+                  message: the query string of dsn must consist of name=value pairs
+                    joined by &, and must not set password, passfile, sslpassword,
+                    host, hostaddr, service or servicefile. Put the host before the
+                    path in the URL, and use passwordSecretRef for the password
                   rule: '!has(self.dsn) || (self.dsn.matches(''^[^?]*([?]([A-Za-z0-9_.]+=([^&;#%]|%[0-9A-Fa-f]{2})*(&[A-Za-z0-9_.]+=([^&;#%]|%[0-9A-Fa-f]{2})*)*)?)?$'')
                     && !self.dsn.matches(''(?i)[?&](password|passfile|sslpassword|host|hostaddr|service|servicefile)=''))'
-                - message: 'sslMode is for cnpgClusterRef and postgresClusterRef:
-                    write sslmode into the query of dsn, and remove sslMode'
+                - message: sslMode only applies to cnpgClusterRef and postgresClusterRef.
+                    Remove sslMode, and set sslmode in the query string of dsn instead
                   rule: '!has(self.sslMode) || has(self.postgresClusterRef) || has(self.cnpgClusterRef)
                     || !has(self.dsn) || self.dsn == ""'
-                - message: 'caSecretRef sets sslrootcert, which dsn has already: remove
-                    one of the two'
+                - message: caSecretRef conflicts with the sslrootcert parameter in
+                    dsn. Remove one of the two
                   rule: '!(has(self.caSecretRef) && has(self.caSecretRef.name) &&
                     self.caSecretRef.name != "") || !has(self.dsn) || !self.dsn.matches(''(?i)[?&]sslrootcert='')'
-                - message: 'caSecretRef has no effect with this SSL mode: use verify-full,
-                    verify-ca or require, in sslMode or as sslmode in the query of
-                    dsn, or remove caSecretRef'
+                - message: caSecretRef has no effect unless the SSL mode is verify-full,
+                    verify-ca or require. Set one of these modes in sslMode or in
+                    the sslmode parameter of dsn, or remove caSecretRef
                   rule: '!(has(self.caSecretRef) && has(self.caSecretRef.name) &&
                     self.caSecretRef.name != "") || (has(self.dsn) && self.dsn !=
                     "" ? self.dsn.matches(''[?&]sslmode=(require|verify-ca|verify-full)(&|#|$)'')
                     : !has(self.sslMode) || self.sslMode in [''require'', ''verify-ca'',
                     ''verify-full''])'
-                - message: 'with postgresClusterRef, sslMode verify-ca and verify-full
-                    need the certificate authority: name its Secret in caSecretRef'
+                - message: with postgresClusterRef, the SSL modes verify-ca and verify-full
+                    require a CA certificate. Set caSecretRef to the Secret that contains
+                    the certificate
                   rule: '!has(self.postgresClusterRef) || !has(self.sslMode) || !(self.sslMode
                     in [''verify-ca'', ''verify-full'']) || (has(self.caSecretRef)
                     && has(self.caSecretRef.name) && self.caSecretRef.name != "")'
@@ -1580,14 +1583,16 @@ spec:
                     maxLength: 1024
                     type: string
                     x-kubernetes-validations:
-                    - message: matchers are label=value pairs separated by commas,
-                        without braces, =~ and !=, such as alertname=Watchdog,cluster=prod
+                    - message: matchers must consist of comma-separated label=value
+                        pairs, such as alertname=Watchdog,cluster=prod. Braces, =~
+                        and != are not supported
                       optionalOldSelf: true
                       rule: self == "" || self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]*
                         *=( *"([^"\\]|\\.)*" *|[^=~,"\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]*
                         *=( *"([^"\\]|\\.)*" *|[^=~,"\x27][^,]*)?)*$') || (oldSelf.hasValue()
                         && oldSelf.value() == self)
-                    - message: a comma is missing between two pairs, as in alertname=Watchdog,cluster=prod
+                    - message: a comma is missing between two label=value pairs. Separate
+                        them as in alertname=Watchdog,cluster=prod
                       optionalOldSelf: true
                       rule: '!self.matches(r''^([^"]*,)? *(alertname=[^ ,"]+ +[a-zA-Z0-9_]+|[^"]*[^
                         ,"] +alertname)='') || oldSelf.hasValue() && oldSelf.value()
@@ -1604,8 +1609,8 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'not a duration: use h, m and s, such as 24h or 1h30m,
-                        and more than 0s'
+                    - message: must be a duration longer than 0s with the units h,
+                        m and s, such as 24h or 1h30m
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                         && duration(self) > duration('0s')
                 type: object
@@ -1665,9 +1670,9 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .url
-                  message: url must be https://host[:port][/prefix], or http:// to
-                    a Service such as http://terdut.oncall.svc:8080, without user,
-                    query and fragment
+                  message: url must have the form https://host[:port][/prefix], and
+                    must not contain a user, query or fragment. Plain HTTP is only
+                    allowed for a Service in this cluster, such as http://terdut.oncall.svc:8080
                   rule: self.url.matches('^https://[^/?#@]+(/[^?#@]*)?$') || self.url.matches('^http://[a-z0-9]([-a-z0-9]*[a-z0-9])?[.][a-z0-9]([-a-z0-9]*[a-z0-9])?[.]svc([.][-a-z0-9.]+)?(:[0-9]+)?(/[^?#@]*)?$')
               extraEnv:
                 description: |-
@@ -1853,7 +1858,8 @@ spec:
                       pattern: ^/[^:]*[^:/]$
                       type: string
                       x-kubernetes-validations:
-                      - message: '/tmp is writable already: use another path'
+                      - message: the operator already mounts a writable volume at
+                          /tmp. Use another path
                         rule: self != '/tmp'
                     name:
                       description: name is the name of a volume in extraVolumes, such
@@ -2710,7 +2716,8 @@ spec:
                       has(self.persistentVolumeClaim), has(self.projected), has(self.csi)].filter(x,
                       x).size() == 1'
                   - fieldPath: .name
-                    message: 'the operator has a volume named tmp: use another name'
+                    message: the volume name tmp is reserved for the operator. Use
+                      another name
                     rule: self.name != 'tmp'
                   - fieldPath: .projected
                     message: 'projected needs at least one entry in sources: add one,
@@ -2757,7 +2764,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .repository
-                  message: 'repository has a tag: move it to image.tag'
+                  message: repository must not contain a tag. Move the tag to image.tag
                   optionalOldSelf: true
                   rule: '!has(self.repository) || !self.repository.matches('':[^/]*$'')
                     || (has(self.digest) && self.digest != "") || (oldSelf.hasValue()
@@ -2798,7 +2805,7 @@ spec:
                     maxLength: 571
                     type: string
                     x-kubernetes-validations:
-                    - message: gatewayListener is <listener>, <namespace>/<gateway>
+                    - message: gatewayListener must have the form <listener>, <namespace>/<gateway>
                         or <namespace>/<gateway>/<listener>, such as https or gateways/public/https
                       rule: self == "" || self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/[a-z0-9]([-a-z0-9.]*[a-z0-9])?(/[a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$')
                         || self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
@@ -2809,8 +2816,8 @@ spec:
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
-                    - message: hostname is a name in lower case without https://,
-                        port and path, such as terdut.example.com
+                    - message: hostname must be a lower case DNS name without https://,
+                        a port or a path, such as terdut.example.com
                       rule: self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$')
                   servicePort:
                     default: 8080
@@ -2822,8 +2829,8 @@ spec:
                     type: integer
                 type: object
                 x-kubernetes-validations:
-                - message: 'gatewayListener needs hostname, which is what the Gateway
-                    routes: set both'
+                - message: gatewayListener requires hostname, because the Gateway
+                    routes requests by hostname. Set both fields
                   rule: '!has(self.gatewayListener) || self.gatewayListener == ""
                     || (has(self.hostname) && self.hostname != "")'
               nodeSelector:
@@ -2847,8 +2854,9 @@ spec:
                     pattern: ^[-_A-Za-z0-9]*$
                     type: string
                   ntfyURL:
-                    description: ntfyURL is the base URL of the ntfy server that delivers
-                      pages. Without it, nobody is paged.
+                    description: |-
+                      ntfyURL is the base URL of the ntfy server that delivers pages. Without it, a server that the operator deploys
+                      cannot page anyone, unless you configure ntfy through extraEnv or args.
                     maxLength: 1024
                     type: string
                   repeatEvery:
@@ -2858,8 +2866,8 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'not a duration: use h, m and s, such as 24h or 1h30m,
-                        and more than 0s'
+                    - message: must be a duration longer than 0s with the units h,
+                        m and s, such as 24h or 1h30m
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                         && duration(self) > duration('0s')
                   tokenSecretRef:
@@ -2884,9 +2892,9 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .ntfyURL
-                  message: 'ntfyURL is visible to everybody and must not contain a
-                    user or password: put an access token into a Secret and name that
-                    in tokenSecretRef'
+                  message: ntfyURL must not contain a user or password, because anyone
+                    who can read this resource can see the URL. Store an access token
+                    in a Secret, and refer to it in tokenSecretRef
                   rule: '!has(self.ntfyURL) || !self.ntfyURL.matches(''^[^/]*//[^/?#]*@'')'
                 - fieldPath: .ntfyURL
                   message: ntfyURL must be an http or https URL, such as https://ntfy.example.com
@@ -2967,14 +2975,14 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'not a duration: use h, m and s, such as 24h or 1h30m,
-                        and more than 0s'
+                    - message: must be a duration longer than 0s with the units h,
+                        m and s, such as 24h or 1h30m
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                         && duration(self) > duration('0s')
                 type: object
                 x-kubernetes-validations:
-                - message: 'oidc.enabled needs issuer, clientID and clientSecretRef:
-                    set all three, or enabled: false'
+                - message: oidc.enabled requires issuer, clientID and clientSecretRef.
+                    Set all three fields, or set enabled to false
                   rule: '!self.enabled || (has(self.issuer) && self.issuer != "" &&
                     has(self.clientID) && self.clientID != "" && has(self.clientSecretRef)
                     && has(self.clientSecretRef.name) && self.clientSecretRef.name
@@ -2994,7 +3002,8 @@ spec:
                 maxProperties: 32
                 type: object
                 x-kubernetes-validations:
-                - message: 'the operator sets terdut.ryuvia.com/*: use other keys'
+                - message: annotations with the prefix terdut.ryuvia.com/ are reserved
+                    for the operator. Use other keys
                   rule: self.all(k, !k.startsWith('terdut.ryuvia.com/'))
               podLabels:
                 additionalProperties:
@@ -3006,8 +3015,9 @@ spec:
                 maxProperties: 32
                 type: object
                 x-kubernetes-validations:
-                - message: 'the operator sets app.kubernetes.io/name, instance and
-                    managed-by and terdut.ryuvia.com/*: use other keys'
+                - message: the labels app.kubernetes.io/name, app.kubernetes.io/instance,
+                    app.kubernetes.io/managed-by and terdut.ryuvia.com/* are reserved
+                    for the operator. Use other keys
                   rule: self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',
                     'app.kubernetes.io/managed-by']) && !k.startsWith('terdut.ryuvia.com/'))
               podSecurityContext:
@@ -3286,8 +3296,9 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'limits.memory is a size such as 512Mi: 512m is half a
-                    byte, and a number without a unit counts bytes'
+                - message: 'limits.memory must be a size such as 512Mi. Check the
+                    unit: 512m means about half a byte, and a number without a unit
+                    means bytes'
                   optionalOldSelf: true
                   rule: '!has(self.limits) || !(''memory'' in self.limits) || [type(self.limits[''memory''])
                     == int ? double(self.limits[''memory'']) : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
@@ -3304,8 +3315,8 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'not a duration: use h, m and s, such as 24h or 1h30m,
-                        and more than 0s'
+                    - message: must be a duration longer than 0s with the units h,
+                        m and s, such as 24h or 1h30m
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                         && duration(self) > duration('0s')
                   staleAfter:
@@ -3315,8 +3326,8 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: 'not a duration: use h, m and s, such as 24h or 1h30m,
-                        and more than 0s'
+                    - message: must be a duration longer than 0s with the units h,
+                        m and s, such as 24h or 1h30m
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                         && duration(self) > duration('0s')
                 type: object
@@ -3558,23 +3569,24 @@ spec:
                 x-kubernetes-list-type: map
             type: object
             x-kubernetes-validations:
-            - message: 'database is required: set its dsn, cnpgClusterRef or postgresClusterRef,
-                or external for a server that is installed elsewhere'
+            - message: 'database is required: set its dsn, cnpgClusterRef or postgresClusterRef.
+                To use a server that is installed elsewhere, set external instead'
               optionalOldSelf: true
               rule: has(self.external) || has(self.database) || (oldSelf.hasValue()
                 && !has(oldSelf.value().external) && oldSelf.value().?database.?dsn.orValue("")
                 == "" && !oldSelf.value().?database.?postgresClusterRef.hasValue()
                 && !oldSelf.value().?database.?cnpgClusterRef.hasValue())
-            - message: 'external is a server that is installed elsewhere: remove image,
-                database and replicas, or remove external'
+            - message: image, database and replicas cannot be combined with external,
+                which selects a server that is installed elsewhere. Remove these fields,
+                or remove external
               rule: '!has(self.external) || (!has(self.image) && !has(self.database)
                 && !has(self.replicas))'
-            - message: 'an external server is never bootstrapped: move bootstrap.adminKeySecretRef
-                to external.adminKeySecretRef, and remove bootstrap'
+            - message: the operator never bootstraps an external server. Move bootstrap.adminKeySecretRef
+                to external.adminKeySecretRef, and remove bootstrap
               rule: '!has(self.external) || !has(self.bootstrap)'
-            - message: 'external is a server that is installed elsewhere: remove the
-                settings of pods, takeOver and networking.gatewayListener, or remove
-                external'
+            - message: pod settings, takeOver and networking.gatewayListener cannot
+                be combined with external, which selects a server that is installed
+                elsewhere. Remove these fields, or remove external
               rule: '!has(self.external) || !(has(self.resources) || has(self.imagePullSecrets)
                 || has(self.nodeSelector) || has(self.tolerations) || has(self.affinity)
                 || has(self.topologySpreadConstraints) || has(self.priorityClassName)
@@ -3583,17 +3595,17 @@ spec:
                 || has(self.containerSecurityContext) || has(self.args) || has(self.takeOver)
                 || (has(self.networking) && has(self.networking.gatewayListener) &&
                 self.networking.gatewayListener != ""))'
-            - message: 'an entry of extraVolumeMounts names no volume of extraVolumes:
-                add the volume or correct the name'
+            - message: an entry in extraVolumeMounts refers to a volume that is not
+                in extraVolumes. Add the volume, or correct the name
               rule: '!has(self.extraVolumeMounts) || self.extraVolumeMounts.all(m,
                 has(self.extraVolumes) && self.extraVolumes.exists(v, v.name == m.name))'
-            - message: 'bootstrap.firstUser signs in with a password: set passwordLogin
-                to true, or remove firstUser'
+            - message: bootstrap.firstUser requires password login. Set passwordLogin
+                to true, or remove bootstrap.firstUser
               rule: '!has(self.bootstrap) || !has(self.bootstrap.firstUser) || !has(self.passwordLogin)
                 || self.passwordLogin'
-            - message: 'the certificate authority of the database is the volume database-ca
-                at /etc/terdut-database-ca: use another name in extraVolumes and another
-                path in extraVolumeMounts'
+            - message: the volume name database-ca and the path /etc/terdut-database-ca
+                are reserved for the database's CA certificate. Use another name in
+                extraVolumes and another path in extraVolumeMounts
               rule: '!has(self.database) || (self.database.?caSecretRef.?name.orValue("")
                 == "" && !(self.database.?sslMode.orValue("") in [''verify-ca'', ''verify-full'']))
                 || ((!has(self.extraVolumes) || self.extraVolumes.all(v, v.name !=
@@ -3928,8 +3940,9 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'metadata.name becomes the name of a Service: use at most 50 lower
-            case letters, digits and ''-'', beginning with a letter'
+        - message: metadata.name is used as the name of a Service, so it must begin
+            with a letter, end with a letter or digit, and contain at most 50 lower
+            case letters, digits and '-'
           rule: size(self.metadata.name) <= 50 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
     served: true
     storage: true
