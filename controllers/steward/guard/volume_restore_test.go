@@ -30,7 +30,8 @@ func TestPodsWaitUntilTheVolumeIsRestored(t *testing.T) {
 	expectProblem(f, v1alpha1.ReasonProgressing, "waiting for the volume to be restored from old")
 	f.Snap.Volume.Restore = f.EndedJob("shop.restore", batchv1.JobFailed)
 	f.ResticExits(f.Snap.Volume.Restore, restic.ExitNoRepository, "")
-	expectProblem(f, v1alpha1.ReasonRestoreFailed, "from old has failed: the store has no such repository")
+	expectProblem(f, v1alpha1.ReasonRestoreFailed,
+		"from old has failed: the restic repository does not exist in the backup store")
 	f.Edit("volume: {restore: {repository: corrected}}")
 	expectProblem(f, v1alpha1.ReasonProgressing, "waiting for the volume to be restored from corrected")
 	f.Snap.Claims["shop-data"].Annotations[guard.AnnotationRestoreState] = guard.RestoreDone

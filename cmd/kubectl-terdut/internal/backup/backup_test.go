@@ -83,7 +83,7 @@ func TestRequest(t *testing.T) {
 			app.Annotations[steward.AnnotationBackup] = "later"
 			return succeeds(app)
 		}},
-		"outage": {wantOutput: "the API server does not answer", operator: func(app *steward.Application) error {
+		"outage": {wantOutput: "the API server is not responding", operator: func(app *steward.Application) error {
 			if outage--; outage > 0 {
 				return errors.New("no route")
 			}
@@ -217,5 +217,6 @@ func TestListNamesTheFolderBeforeAMove(t *testing.T) {
 	app := newShop(t)
 	app.Status.Database = &steward.DatabaseStatus{Archive: "after-the-move", PreviousArchive: "before-the-move"}
 	NewWithT(t).Expect(List(app, database.Usage{}).Text()).To(And(
-		MatchRegexp(`before-the-move +earlier +- +-`), ContainSubstring("lacks all later data"), ContainSubstring("current place")))
+		MatchRegexp(`before-the-move +earlier +- +-`), ContainSubstring("lacks all later data"),
+		ContainSubstring("only be restored from the current backup location")))
 }

@@ -25,7 +25,7 @@ func TestFoldersThatRelease08Forgot(t *testing.T) {
 		annotations: {platform.steward.sh/backup-place: "digest 2026-12-03T09:12:00Z last-repository"}}}`)
 	catalog := List(app, database.Usage{})
 	catalog.Forgotten = ForgottenFolders(t.Context(), api, app)
-	g.Expect(catalog.Text()).To(MatchRegexp(`(?s)last-archive\s+last-repository\s+prod-shop-data-20261101t080000-.*current place`))
+	g.Expect(catalog.Text()).To(MatchRegexp(`(?s)last-archive\s+last-repository\s+prod-shop-data-20261101t080000-.*current backup location`))
 
 	api.Put(`{apiVersion: barmancloud.cnpg.io/v1, kind: ObjectStore, metadata: {namespace: prod, name: backups},
 		status: {serverRecoveryWindow: {

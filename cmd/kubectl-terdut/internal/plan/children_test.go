@@ -10,7 +10,7 @@ import (
 
 func TestServerMarksTheDefaultGatewayAsAGuess(t *testing.T) {
 	for listener, want := range map[string][]string{
-		"https":              {"the site has a default Gateway"},
+		"https":              {"the cluster has a default Gateway"},
 		"infra/public/https": nil,
 	} {
 		server := clustertest.Parse(t, `{kind: TerdutServer, metadata: {namespace: oncall, name: terdut}, spec: {

@@ -77,7 +77,8 @@ func TestOldPodsDoNotCountAsRestarted(t *testing.T) {
 		g := NewWithT(t)
 		c, app := newShop(g, appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 1, AvailableReplicas: 1})
 		err := Await(t.Context(), c, app, 5*time.Second, terminal.New(io.Discard))
-		g.Expect(err).To(MatchError(ContainSubstring("in progress (shop: 0 of 1 new pods are ready, beside 1 old; shop-mail: 0 of 1")))
+		g.Expect(err).To(MatchError(ContainSubstring(
+			"in progress (shop: 0 of 1 new pods are ready (old pods remaining: 1); shop-mail: 0 of 1")))
 	})
 }
 

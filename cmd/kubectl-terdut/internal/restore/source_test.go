@@ -71,7 +71,7 @@ func TestEarlierArchiveIsOnlyNamed(t *testing.T) {
 	} {
 		s := newFakeCluster(t, "status: {database: {"+status+"}}", faults{})
 		s.Put(movedBy08)
-		s.Expect(s.restore(Options{Time: "30d"})).Error().To(MatchError(MatchRegexp("earlier archive %s, .*current place", want)))
+		s.Expect(s.restore(Options{Time: "30d"})).Error().To(MatchError(MatchRegexp("earlier archive %s, .*current backup location", want)))
 		s.Expect(s.writes).To(BeEmpty())
 	}
 }

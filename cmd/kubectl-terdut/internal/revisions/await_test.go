@@ -101,6 +101,6 @@ func TestRequestOutlastsOnlyAnOutage(t *testing.T) {
 			return (&Revisions{app: app}).Request(t.Context(), &failingOnce{cluster, err}, Rollback{To: 1}, time.Minute)
 		}
 		g.Expect(requestAfter(errors.New("connection refused"))).To(Succeed())
-		g.Expect(requestAfter(apierrors.NewUnauthorized("expired"))).To(MatchError(MatchRegexp("is requested.*expired")))
+		g.Expect(requestAfter(apierrors.NewUnauthorized("expired"))).To(MatchError(MatchRegexp("was requested.*expired")))
 	})
 }

@@ -27,5 +27,6 @@ func TestRollbackSaysToPutAKeptFilterBack(t *testing.T) {
 	c.Put(`{apiVersion: v1, kind: Service, metadata: {namespace: prod, name: shop, annotations: {platform.steward.sh/route: '{"protection": [
   {"filter": {"kind": "Middleware", "name": "limit"}},
   {"filter": {"kind": "Middleware", "name": "login"}, "kept": true, "until": 2}]}'}}}`)
-	f.Expect(describe()).To(ContainSubstring("If you put the good image back into the manifest, put Middleware login back too"))
+	f.Expect(describe()).To(ContainSubstring(
+		"If you restore the last working image in the manifest, restore Middleware login too"))
 }

@@ -53,8 +53,8 @@ Backup (secretRef)     True    the last backup has succeeded
 
 	c.Put(fmt.Sprintf(cluster, "", `{type: ContinuousArchiving, status: "False", message: denied}`))
 	g.Expect(load(t, c, "shop").Text(style)).To(HaveSuffix(`
-<Database (secretRef)   False   Cluster copy-db accepts no writes (does not affect Ready)>
-<Backup (secretRef)     False   WAL is not archived: denied (does not affect Ready)>
+<Database (secretRef)   False   Cluster copy-db does not accept writes (does not affect Ready)>
+<Backup (secretRef)     False   WAL archiving is failing: denied (does not affect Ready)>
 `))
 
 	c.Forbidden = []string{"Cluster"}
@@ -79,7 +79,7 @@ func TestWaitCoversTheRestartOfADatabase(t *testing.T) {
 	}}
 	g := NewWithT(t)
 	g.Expect(w.UntilReady(t.Context(), Selection{Namespace: "payments"})).Error().NotTo(HaveOccurred())
-	g.Expect(shown).To(ConsistOf("Application payments/shop: Cluster shop-db applies a change: Upgrading cluster"))
+	g.Expect(shown).To(ConsistOf("Application payments/shop: Cluster shop-db is applying a change: Upgrading cluster"))
 
 	w.Client = c.Cluster
 	g.Expect(w.UntilReady(t.Context(), Selection{Namespace: "payments"})).Error().NotTo(HaveOccurred(), "the Cluster cannot be read")

@@ -68,10 +68,10 @@ func TestSavedDatabaseIsAwaited(t *testing.T) {
 		change   func(*v1alpha1.Application)
 		want     string
 	}{
-		"claims":                        {"{}", claims, reported, "its claims exist (shop-db-1)"},
-		"claims, and a restore":         {restore, claims, nil, "its claims exist"},
+		"claims":                        {"{}", claims, reported, "its PersistentVolumeClaims already exist (shop-db-1)"},
+		"claims, and a restore":         {restore, claims, nil, "its PersistentVolumeClaims already exist"},
 		"claims, given up":              {"{}", claims, givenUp, ""},
-		"credentials":                   {"{}", live.Saved{Credentials: true}, nil, "its Secret shop-db-app exists"},
+		"credentials":                   {"{}", live.Saved{Credentials: true}, nil, "its Secret shop-db-app already exists"},
 		"credentials, and a restore":    {restore, live.Saved{Credentials: true}, nil, ""},
 		"credentials of a long ago one": {"{}", live.Saved{Credentials: true}, reported, ""},
 		"a copy":                        {"{}", live.Saved{Application: true}, edited, "To start empty"},

@@ -21,7 +21,7 @@ func TestSnapshotLargerThanClaim(t *testing.T) {
 	f.Snap.Volume.Restore = f.EndedJob("shop.restore", batchv1.JobFailed)
 	f.ResticExits(f.Snap.Volume.Restore, 24, "")
 	f.Expect(f.Child("Deployment shop").SkipApply).To(And(
-		HaveField("Stalled", true), MatchError(ContainSubstring("raise spec.volume.storage"))))
+		HaveField("Stalled", true), MatchError(ContainSubstring("Raise spec.volume.storage"))))
 	f.Expect(f.Child("Job shop.restore").Obsolete).To(BeFalse())
 	f.App.Spec.Volume.Storage = "2Gi"
 	f.Snap.Claims["shop-data"].Spec = apply.As[corev1.PersistentVolumeClaim](f.Child("PersistentVolumeClaim shop-data").Object).Spec

@@ -262,8 +262,8 @@ spec:
     rules:
     - alert: CacheDown
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop-cache is down: none of its pods is ready'
       expr: max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="rfr-shop-cache"})
         == 0
@@ -275,8 +275,8 @@ spec:
         team: payments
     - alert: CacheNearlyFull
       annotations:
-        description: It refuses new keys and jobs when it is full. Check that the
-          workers keep up, or raise spec.cache.size of Application prod/shop.
+        description: When the cache is full, it rejects new keys and jobs. Check that
+          the workers are keeping up, or increase spec.cache.size of Application prod/shop.
         summary: cache shop-cache is more than 90% full
       expr: max(container_memory_rss{namespace="prod",pod=~"rfr-shop-cache-[0-9]",container="redis"})
         > 0.9 * 402653184
@@ -288,9 +288,9 @@ spec:
         team: payments
     - alert: CacheDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: cache shop-cache has fewer ready instances than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: cache shop-cache has fewer ready instances than desired
       expr: 0.5 < max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="rfr-shop-cache"})
         / max(kube_statefulset_replicas{namespace="prod",statefulset="rfr-shop-cache"})
         < 1
@@ -302,10 +302,10 @@ spec:
         team: payments
     - alert: CacheHasNoMaster
       annotations:
-        description: The Redis operator moves the Service only while all servers and
-          Sentinels are running. kubectl -n prod describe application.platform.steward.sh
-          shop says which of them is down.
-        summary: 'cache shop-cache is down: its Service leads to no master'
+        description: The Redis operator points the Service to a new master only while
+          all Redis servers and Sentinels are running. The output of kubectl -n prod
+          describe application.platform.steward.sh shop shows which of them is down.
+        summary: 'cache shop-cache is down: its Service does not point to a master'
       expr: count(kube_endpoint_info{namespace="prod",endpoint="shop-cache"} or kube_endpointslice_info{namespace="prod",endpointslice=~"shop-cache-[a-z0-9]{5}"})
         unless count(kube_endpoint_address{namespace="prod",endpoint="shop-cache",ready="true"}
         or kube_endpointslice_endpoints{namespace="prod",endpointslice=~"shop-cache-[a-z0-9]{5}",ready="true"})
@@ -319,7 +319,7 @@ spec:
         team: payments
     - alert: VolumeFull
       annotations:
-        description: Raise its storage in Application prod/shop.
+        description: Increase the volume's storage size in Application prod/shop.
         summary: volume {{ $labels.persistentvolumeclaim }} has less than 5% free
           space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"}
@@ -333,7 +333,7 @@ spec:
         team: payments
     - alert: VolumeNearlyFull
       annotations:
-        description: Raise its storage in Application prod/shop.
+        description: Increase the volume's storage size in Application prod/shop.
         summary: volume {{ $labels.persistentvolumeclaim }} has less than 15% free
           space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"}
@@ -347,9 +347,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop-cache)-[a-z0-9]+-[a-z0-9]{5}"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
@@ -363,9 +364,10 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
           is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop-cache)-[a-z0-9]+"}

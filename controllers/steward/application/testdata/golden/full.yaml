@@ -693,9 +693,10 @@ spec:
       record: application:http_failures:increase1m
     - alert: ErrorBudgetBurnsFast
       annotations:
-        description: At this rate, the 30-day error budget for 99% availability is
-          spent within 5 days. Look at what changed last (kubectl terdut history -n
-          prod shop) and at the errors in kubectl terdut logs -n prod shop.
+        description: At this rate, the 30-day error budget for 99% availability will
+          be used up within 5 days. Check the most recent changes (kubectl terdut
+          history -n prod shop) and look for errors with kubectl terdut logs -n prod
+          shop.
         summary: many requests to shop are failing
       expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1h])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1h])
@@ -715,10 +716,10 @@ spec:
         team: payments
     - alert: ErrorBudgetBurnsSlowly
       annotations:
-        description: At this rate, it will miss its 30-day objective of 99% availability.
-          Look at what changed last (kubectl terdut history -n prod shop) and at the
-          errors in kubectl terdut logs -n prod shop.
-        summary: the error rate of shop has been above its objective for a long time
+        description: At this rate, shop will miss its 30-day objective of 99% availability.
+          Check the most recent changes (kubectl terdut history -n prod shop) and
+          look for errors with kubectl terdut logs -n prod shop.
+        summary: the error rate of shop has exceeded its objective for a long time
       expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
         > 3 * (1 - 99 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[2h])
@@ -737,9 +738,9 @@ spec:
         team: payments
     - alert: RequestsFail
       annotations:
-        description: Unlike the alerts on the error budget, this also fires for a
-          service with little traffic. Look at what changed last (kubectl terdut history
-          -n prod shop) and at the errors in kubectl terdut logs -n prod shop.
+        description: Unlike the error budget alerts, this alert also fires for a service
+          with little traffic. Check the most recent changes (kubectl terdut history
+          -n prod shop) and look for errors with kubectl terdut logs -n prod shop.
         summary: over 5% of requests to shop failed in the last day
       expr: sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
@@ -792,9 +793,9 @@ spec:
       record: application:http_slow_buckets:increase30m
     - alert: RequestsAreSlow
       annotations:
-        description: This covers the last half hour, in which at least ten requests
-          were slow. Look at the CPU of the pods (kubectl -n prod top pods), and at
-          the database and other services that shop calls.
+        description: This was measured over the last 30 minutes, in which at least
+          ten requests were slow. Check the CPU usage of the pods (kubectl -n prod
+          top pods), and then the database and other services that shop calls.
         summary: over 1% of requests to shop take longer than 300ms
       expr: (sum(sum_over_time(application:http_slow_requests:increase1m{namespace="prod",application="shop"}[30m]))
         >= 10) / max(application:http_slow_buckets:increase30m{namespace="prod",application="shop"})
@@ -807,8 +808,9 @@ spec:
         team: payments
     - alert: MetricsDown
       annotations:
-        description: The pods may be hanging, and failed requests raise no alert.
-          The Targets page of Prometheus shows the error.
+        description: The pods may be hanging. Until they are scraped again, failed
+          requests do not raise an alert. The Targets page of Prometheus shows the
+          scrape error.
         summary: Prometheus can no longer scrape any pod of shop
       expr: max(up{namespace="prod",job="shop"}) == 0 and on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
         unless on () kube_deployment_spec_replicas{namespace="prod",deployment="shop"}
@@ -821,11 +823,12 @@ spec:
         team: payments
     - alert: NoRequestMetrics
       annotations:
-        description: 'Prometheus finds no request counter that it knows. Check port,
-          path and requestCounter in spec.observability.metrics of Application prod/shop,
-          or set enabled: false there. If the program has dots in the names of its
-          metrics and labels, write them there too.'
-        summary: shop has no request metrics, so failed requests would raise no alert
+        description: 'Prometheus has not found any of the supported request counters.
+          Check port, path and requestCounter in spec.observability.metrics of Application
+          prod/shop, or set enabled: false there to turn off scraping. If the program''s
+          metric and label names contain dots, write them with dots in the spec too.'
+        summary: shop has no request metrics, so failed requests would not raise an
+          alert
       expr: max(up{namespace="prod",job="shop"}) unless on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
       for: 1h
       labels:
@@ -835,8 +838,8 @@ spec:
         team: payments
     - alert: NoReadyPod
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop is down: none of its pods is ready'
       expr: max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
@@ -849,9 +852,9 @@ spec:
         team: payments
     - alert: PodsDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: shop has fewer ready pods than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: shop has fewer ready pods than desired
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -862,8 +865,8 @@ spec:
         team: payments
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          terdut logs -n prod shop --process workload --previous.
+        description: The container has restarted at least three times in the last
+          30 minutes. See kubectl terdut logs -n prod shop --process workload --previous.
         summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
@@ -875,7 +878,7 @@ spec:
     - alert: DatabaseDown
       annotations:
         description: See kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
-        summary: 'database shop-db is down: no primary answers'
+        summary: 'database shop-db is down: no primary instance is responding'
       expr: max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
         unless max(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"} == 1
         unless on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -889,9 +892,9 @@ spec:
         team: payments
     - alert: DatabaseRestarts
       annotations:
-        description: It has restarted at least twice within an hour. Look at its last
-          state in kubectl -n prod describe pod {{ $labels.pod }}. If that is OOMKilled,
-          raise spec.database.size of Application prod/shop.
+        description: The instance has restarted at least twice in the last hour. Check
+          its last state with kubectl -n prod describe pod {{ $labels.pod }}. If the
+          reason is OOMKilled, increase spec.database.size of Application prod/shop.
         summary: instance {{ $labels.pod }} of database shop-db keeps restarting
       expr: max by (pod) (increase(kube_pod_container_status_restarts_total{namespace="prod",pod=~"shop-db-[0-9]+",container="postgres"}[1h]))
         >= 2
@@ -906,7 +909,7 @@ spec:
         description: Check that Prometheus selects PodMonitor prod/shop-db, and see
           kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
         summary: Prometheus has no metrics for database shop-db, so an outage would
-          raise no alert
+          not raise an alert
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
       for: 5m
@@ -917,10 +920,10 @@ spec:
         team: payments
     - alert: DatabaseVolumeFull
       annotations:
-        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for a missing
-          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
-          shop-db.'
+        description: PostgreSQL stops when the volume is full. Increase spec.database.storage
+          of Application prod/shop. If the volume is filling quickly, check for a
+          missing standby or failed WAL archiving with kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
         summary: a volume of database shop-db has less than 5% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -933,10 +936,10 @@ spec:
         team: payments
     - alert: DatabaseVolumeNearlyFull
       annotations:
-        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for a missing
-          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
-          shop-db.'
+        description: PostgreSQL stops when the volume is full. Increase spec.database.storage
+          of Application prod/shop. If the volume is filling quickly, check for a
+          missing standby or failed WAL archiving with kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
         summary: a volume of database shop-db has less than 15% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -949,11 +952,11 @@ spec:
         team: payments
     - alert: DatabaseConnectionsNearlyUsed
       annotations:
-        description: At the limit, PostgreSQL refuses new connections. Each pod of
-          shop has its own pool, and a rollout adds pods. Make the pools smaller,
-          lower spec.scaling.maxReplicas, or raise spec.database.maxConnections of
-          Application prod/shop, which restarts the database.
-        summary: database shop-db uses more than 80% of its connections
+        description: At the limit, PostgreSQL rejects new connections. Each pod of
+          shop has its own connection pool, and a rollout adds pods. Make the pools
+          smaller, lower spec.scaling.maxReplicas, or raise spec.database.maxConnections
+          of Application prod/shop. Changing maxConnections restarts the database.
+        summary: database shop-db is using more than 80% of its connection limit
       expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
@@ -965,8 +968,8 @@ spec:
         team: payments
     - alert: DatabaseArchivingFails
       annotations:
-        description: New data is not backed up, and WAL fills the volume. Check the
-          ObjectStore, and see kubectl -n prod describe cluster.postgresql.cnpg.io
+        description: New data is not being backed up, and the unarchived WAL is filling
+          the volume. Check the ObjectStore, and see kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.
         summary: database shop-db cannot archive its WAL
       expr: max(cnpg_pg_stat_archiver_last_failed_time{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -995,8 +998,8 @@ spec:
         team: payments
     - alert: CacheDown
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop-cache is down: none of its pods is ready'
       expr: max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-cache"})
         == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-cache"})
@@ -1009,11 +1012,11 @@ spec:
         team: payments
     - alert: QueueDown
       annotations:
-        description: See kubectl -n prod describe rabbitmqcluster shop-queue. If its
-          disks could not grow, have the platform team put the earlier spec.persistence.storage
-          back.
+        description: See kubectl -n prod describe rabbitmqcluster shop-queue. If expanding
+          its disks has failed, ask the platform team to set spec.persistence.storage
+          back to its previous value.
         summary: 'queue shop-queue is down: half or more of its instances are not
-          ready, or its StatefulSet is gone'
+          ready, or its StatefulSet is missing'
       expr: max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="shop-queue-server"})
         / max(kube_statefulset_replicas{namespace="prod",statefulset="shop-queue-server"})
         <= 0.5 or (max(max_over_time(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="shop-queue-server"}[7d]))
@@ -1027,9 +1030,10 @@ spec:
         team: payments
     - alert: QueueDegraded
       annotations:
-        description: The classic queues of the missing instance are unavailable. kubectl
-          -n prod describe application.platform.steward.sh shop says why.
-        summary: queue shop-queue has fewer ready instances than it should
+        description: Classic queues that are stored on the missing instance are unavailable.
+          The output of kubectl -n prod describe application.platform.steward.sh shop
+          shows the cause.
+        summary: queue shop-queue has fewer ready instances than desired
       expr: 0.5 < max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="shop-queue-server"})
         / max(kube_statefulset_replicas{namespace="prod",statefulset="shop-queue-server"})
         < 1
@@ -1042,13 +1046,14 @@ spec:
     - alert: QueueBlocked
       annotations:
         description: Publishers hang until the consumers catch up, so check that the
-          consumers are running. For more memory, raise spec.queue.size of Application
-          prod/shop. If QueueDiskNearlyFull fires too, have the platform team raise
-          spec.persistence.storage of RabbitmqCluster prod/shop-queue, but only if
-          its StorageClass has allowVolumeExpansion. Otherwise no pod of the queue
-          is replaced until the earlier size is put back.
-        summary: 'queue shop-queue blocks all publishers: it lacks memory or disk
-          space'
+          consumers are running. To add memory, increase spec.queue.size of Application
+          prod/shop. If QueueDiskNearlyFull is also firing, ask the platform team
+          to increase spec.persistence.storage of RabbitmqCluster prod/shop-queue,
+          but only if its StorageClass has allowVolumeExpansion enabled. Without volume
+          expansion, the queue's pods are not replaced until the size is set back
+          to its previous value.
+        summary: queue shop-queue is blocking all publishers because it is low on
+          memory or disk space
       expr: max(last_over_time({__name__=~"rabbitmq_alarms_(memory_used|free_disk_space)_watermark",namespace="prod",pod=~"shop-queue-server-[0-9]+"}[2m]))
         == 1
       for: 5m
@@ -1059,11 +1064,12 @@ spec:
         team: payments
     - alert: QueueDiskNearlyFull
       annotations:
-        description: RabbitMQ blocks all publishers before the disk is full. Check
-          that the consumers keep up, or have the platform team raise spec.persistence.storage
-          of RabbitmqCluster prod/shop-queue, but only if its StorageClass has allowVolumeExpansion.
-          Otherwise no pod of the queue is replaced until the earlier size is put
-          back.
+        description: RabbitMQ will block all publishers before the disk is completely
+          full. Check that the consumers are keeping up, or ask the platform team
+          to increase spec.persistence.storage of RabbitmqCluster prod/shop-queue,
+          but only if its StorageClass has allowVolumeExpansion enabled. Without volume
+          expansion, the queue's pods are not replaced until the size is set back
+          to its previous value.
         summary: a disk of queue shop-queue is nearly full
       expr: min(rabbitmq_disk_space_available_bytes{namespace="prod",pod=~"shop-queue-server-[0-9]+"}
         / rabbitmq_disk_space_available_limit_bytes{namespace="prod",pod=~"shop-queue-server-[0-9]+"})
@@ -1077,9 +1083,9 @@ spec:
     - alert: NoQueueMetrics
       annotations:
         description: Check that Prometheus selects PodMonitor prod/shop.queue, and
-          look for an error on its Targets page.
+          look for an error on the Targets page of Prometheus.
         summary: Prometheus has no metrics for queue shop-queue, so blocked publishers
-          would raise no alert
+          would not raise an alert
       expr: max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="shop-queue-server"})
         > 0 unless count({__name__=~"rabbitmq_alarms_(memory_used|free_disk_space)_watermark",namespace="prod",pod=~"shop-queue-server-[0-9]+"})
       for: 1h
@@ -1090,9 +1096,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop|shop-cache)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+|shop-queue-server-[0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
@@ -1106,9 +1113,10 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
           is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-cache)-[a-z0-9]+"}

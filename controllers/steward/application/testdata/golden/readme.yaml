@@ -387,8 +387,9 @@ spec:
     - alert: ErrorBudgetBurnsFast
       annotations:
         description: At this rate, the 30-day error budget for 99.9% availability
-          is spent within 5 days. Look at what changed last (kubectl terdut history
-          -n prod shop) and at the errors in kubectl terdut logs -n prod shop.
+          will be used up within 5 days. Check the most recent changes (kubectl terdut
+          history -n prod shop) and look for errors with kubectl terdut logs -n prod
+          shop.
         summary: many requests to shop are failing
       expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1h])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1h])
@@ -408,10 +409,10 @@ spec:
         team: payments
     - alert: ErrorBudgetBurnsSlowly
       annotations:
-        description: At this rate, it will miss its 30-day objective of 99.9% availability.
-          Look at what changed last (kubectl terdut history -n prod shop) and at the
-          errors in kubectl terdut logs -n prod shop.
-        summary: the error rate of shop has been above its objective for a long time
+        description: At this rate, shop will miss its 30-day objective of 99.9% availability.
+          Check the most recent changes (kubectl terdut history -n prod shop) and
+          look for errors with kubectl terdut logs -n prod shop.
+        summary: the error rate of shop has exceeded its objective for a long time
       expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
         > 3 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[2h])
@@ -430,9 +431,9 @@ spec:
         team: payments
     - alert: RequestsFail
       annotations:
-        description: Unlike the alerts on the error budget, this also fires for a
-          service with little traffic. Look at what changed last (kubectl terdut history
-          -n prod shop) and at the errors in kubectl terdut logs -n prod shop.
+        description: Unlike the error budget alerts, this alert also fires for a service
+          with little traffic. Check the most recent changes (kubectl terdut history
+          -n prod shop) and look for errors with kubectl terdut logs -n prod shop.
         summary: over 5% of requests to shop failed in the last day
       expr: sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
@@ -445,8 +446,9 @@ spec:
         team: payments
     - alert: MetricsDown
       annotations:
-        description: The pods may be hanging, and failed requests raise no alert.
-          The Targets page of Prometheus shows the error.
+        description: The pods may be hanging. Until they are scraped again, failed
+          requests do not raise an alert. The Targets page of Prometheus shows the
+          scrape error.
         summary: Prometheus can no longer scrape any pod of shop
       expr: max(up{namespace="prod",job="shop"}) == 0 and on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
         unless on () kube_deployment_spec_replicas{namespace="prod",deployment="shop"}
@@ -459,11 +461,12 @@ spec:
         team: payments
     - alert: NoRequestMetrics
       annotations:
-        description: 'Prometheus finds no request counter that it knows. Check port,
-          path and requestCounter in spec.observability.metrics of Application prod/shop,
-          or set enabled: false there. If the program has dots in the names of its
-          metrics and labels, write them there too.'
-        summary: shop has no request metrics, so failed requests would raise no alert
+        description: 'Prometheus has not found any of the supported request counters.
+          Check port, path and requestCounter in spec.observability.metrics of Application
+          prod/shop, or set enabled: false there to turn off scraping. If the program''s
+          metric and label names contain dots, write them with dots in the spec too.'
+        summary: shop has no request metrics, so failed requests would not raise an
+          alert
       expr: max(up{namespace="prod",job="shop"}) unless on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
       for: 1h
       labels:
@@ -473,8 +476,8 @@ spec:
         team: payments
     - alert: NoReadyPod
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop is down: none of its pods is ready'
       expr: max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
@@ -487,9 +490,9 @@ spec:
         team: payments
     - alert: PodsDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: shop has fewer ready pods than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: shop has fewer ready pods than desired
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -500,8 +503,8 @@ spec:
         team: payments
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          terdut logs -n prod shop --process workload --previous.
+        description: The container has restarted at least three times in the last
+          30 minutes. See kubectl terdut logs -n prod shop --process workload --previous.
         summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
@@ -512,10 +515,10 @@ spec:
         team: payments
     - alert: ScaledToMaximum
       annotations:
-        description: Its autoscaler has been at the limit for half an hour. Look at
-          the load (kubectl -n prod describe hpa shop), and raise spec.scaling.maxReplicas
-          if the load is real.
-        summary: shop is at its maximum number of pods
+        description: The autoscaler has been at its limit for 30 minutes. Check the
+          load (kubectl -n prod describe hpa shop), and raise spec.scaling.maxReplicas
+          if the load is legitimate.
+        summary: shop is scaled to its maximum number of pods
       expr: max(kube_horizontalpodautoscaler_status_current_replicas{namespace="prod",horizontalpodautoscaler="shop"})
         >= 12
       for: 30m
@@ -527,7 +530,7 @@ spec:
     - alert: DatabaseDown
       annotations:
         description: See kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
-        summary: 'database shop-db is down: no primary answers'
+        summary: 'database shop-db is down: no primary instance is responding'
       expr: max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
         unless max(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"} == 1
         unless on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -541,9 +544,9 @@ spec:
         team: payments
     - alert: DatabaseRestarts
       annotations:
-        description: It has restarted at least twice within an hour. Look at its last
-          state in kubectl -n prod describe pod {{ $labels.pod }}. If that is OOMKilled,
-          raise spec.database.size of Application prod/shop.
+        description: The instance has restarted at least twice in the last hour. Check
+          its last state with kubectl -n prod describe pod {{ $labels.pod }}. If the
+          reason is OOMKilled, increase spec.database.size of Application prod/shop.
         summary: instance {{ $labels.pod }} of database shop-db keeps restarting
       expr: max by (pod) (increase(kube_pod_container_status_restarts_total{namespace="prod",pod=~"shop-db-[0-9]+",container="postgres"}[1h]))
         >= 2
@@ -558,7 +561,7 @@ spec:
         description: Check that Prometheus selects PodMonitor prod/shop-db, and see
           kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
         summary: Prometheus has no metrics for database shop-db, so an outage would
-          raise no alert
+          not raise an alert
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
       for: 5m
@@ -569,10 +572,10 @@ spec:
         team: payments
     - alert: DatabaseVolumeFull
       annotations:
-        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for a missing
-          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
-          shop-db.'
+        description: PostgreSQL stops when the volume is full. Increase spec.database.storage
+          of Application prod/shop. If the volume is filling quickly, check for a
+          missing standby or failed WAL archiving with kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
         summary: a volume of database shop-db has less than 5% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -585,10 +588,10 @@ spec:
         team: payments
     - alert: DatabaseVolumeNearlyFull
       annotations:
-        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for a missing
-          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
-          shop-db.'
+        description: PostgreSQL stops when the volume is full. Increase spec.database.storage
+          of Application prod/shop. If the volume is filling quickly, check for a
+          missing standby or failed WAL archiving with kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
         summary: a volume of database shop-db has less than 15% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -601,11 +604,11 @@ spec:
         team: payments
     - alert: DatabaseConnectionsNearlyUsed
       annotations:
-        description: At the limit, PostgreSQL refuses new connections. Each pod of
-          shop has its own pool, and a rollout adds pods. Make the pools smaller,
-          lower spec.scaling.maxReplicas, or raise spec.database.maxConnections of
-          Application prod/shop, which restarts the database.
-        summary: database shop-db uses more than 80% of its connections
+        description: At the limit, PostgreSQL rejects new connections. Each pod of
+          shop has its own connection pool, and a rollout adds pods. Make the pools
+          smaller, lower spec.scaling.maxReplicas, or raise spec.database.maxConnections
+          of Application prod/shop. Changing maxConnections restarts the database.
+        summary: database shop-db is using more than 80% of its connection limit
       expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
@@ -617,13 +620,15 @@ spec:
         team: payments
     - alert: DatabaseDegraded
       annotations:
-        description: 'kubectl -n prod describe application.platform.steward.sh shop
-          says why. If the standby does not return, rebuild it: see docs/operate/availability.md.'
-        summary: database shop-db lacks a standby{{ range query `max by (pod) (label_replace(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"},
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause. If the standby does not recover, rebuild it as described
+          in docs/operate/availability.md.
+        summary: database shop-db is missing a standby{{ range query `max by (pod)
+          (label_replace(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"},
           "pod", "$1", "persistentvolumeclaim", "(.+)")) unless on (pod) (cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
           == 0 or cnpg_pg_replication_is_wal_receiver_up{namespace="prod",pod=~"shop-db-[0-9]+"}
-          == 1)` | sortByLabel "pod" }} ({{ .Labels.pod }}){{ end }}, and cannot lose
-          another instance
+          == 1)` | sortByLabel "pod" }} ({{ .Labels.pod }}){{ end }}, and cannot tolerate
+          the loss of another instance
       expr: 0 < max(cnpg_pg_replication_streaming_replicas{namespace="prod",pod=~"shop-db-[0-9]+"}
         and on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
         == 0) < 2
@@ -636,9 +641,10 @@ spec:
         team: payments
     - alert: DatabaseDegraded
       annotations:
-        description: Writes are blocked until a standby returns. With the settings
-          of an earlier release, they go on without replication instead. kubectl -n
-          prod describe application.platform.steward.sh shop says why.
+        description: Writes are blocked until a standby is available again. If the
+          database still uses the defaults of an operator version before 0.4, writes
+          continue without replication instead. The output of kubectl -n prod describe
+          application.platform.steward.sh shop shows the cause.
         summary: database shop-db has no standby{{ range query `max by (pod) (label_replace(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"},
           "pod", "$1", "persistentvolumeclaim", "(.+)")) unless on (pod) (cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
           == 0 or cnpg_pg_replication_is_wal_receiver_up{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -655,9 +661,9 @@ spec:
         team: payments
     - alert: DatabaseSharesNode
       annotations:
-        description: Losing that node would block writes. Set spec.database.antiAffinity
-          of Application prod/shop to Required if the cluster has three nodes, or
-          to Preferred to accept the risk.
+        description: If that node fails, writes to the database are blocked. If the
+          cluster has at least three nodes, set spec.database.antiAffinity of Application
+          prod/shop to Required. To accept the risk instead, set it to Preferred.
         summary: instances of database shop-db share node {{ $labels.node }}
       expr: count by (node) (max by (node, pod) (kube_pod_info{namespace="prod",pod=~"shop-db-[0-9]+",node!=""}))
         > 1
@@ -669,8 +675,8 @@ spec:
         team: payments
     - alert: DatabaseArchivingFails
       annotations:
-        description: New data is not backed up, and WAL fills the volume. Check the
-          ObjectStore, and see kubectl -n prod describe cluster.postgresql.cnpg.io
+        description: New data is not being backed up, and the unarchived WAL is filling
+          the volume. Check the ObjectStore, and see kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.
         summary: database shop-db cannot archive its WAL
       expr: max(cnpg_pg_stat_archiver_last_failed_time{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -699,9 +705,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"(shop)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
@@ -715,9 +722,10 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
           is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop)-[a-z0-9]+"}

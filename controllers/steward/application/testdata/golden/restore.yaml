@@ -116,9 +116,9 @@ spec:
         team: payments
     - alert: DatabaseRestarts
       annotations:
-        description: It has restarted at least twice within an hour. Look at its last
-          state in kubectl -n prod describe pod {{ $labels.pod }}. If that is OOMKilled,
-          raise spec.database.size of Application prod/shop.
+        description: The instance has restarted at least twice in the last hour. Check
+          its last state with kubectl -n prod describe pod {{ $labels.pod }}. If the
+          reason is OOMKilled, increase spec.database.size of Application prod/shop.
         summary: instance {{ $labels.pod }} of database shop-db keeps restarting
       expr: max by (pod) (increase(kube_pod_container_status_restarts_total{namespace="prod",pod=~"shop-db-[0-9]+",container="postgres"}[1h]))
         >= 2
@@ -133,7 +133,7 @@ spec:
         description: Check that Prometheus selects PodMonitor prod/shop-db, and see
           kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
         summary: Prometheus has no metrics for database shop-db, so an outage would
-          raise no alert
+          not raise an alert
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
       for: 5m
@@ -144,10 +144,10 @@ spec:
         team: payments
     - alert: DatabaseVolumeFull
       annotations:
-        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for a missing
-          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
-          shop-db.'
+        description: PostgreSQL stops when the volume is full. Increase spec.database.storage
+          of Application prod/shop. If the volume is filling quickly, check for a
+          missing standby or failed WAL archiving with kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
         summary: a volume of database shop-db has less than 5% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -160,10 +160,10 @@ spec:
         team: payments
     - alert: DatabaseVolumeNearlyFull
       annotations:
-        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for a missing
-          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
-          shop-db.'
+        description: PostgreSQL stops when the volume is full. Increase spec.database.storage
+          of Application prod/shop. If the volume is filling quickly, check for a
+          missing standby or failed WAL archiving with kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
         summary: a volume of database shop-db has less than 15% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -176,11 +176,11 @@ spec:
         team: payments
     - alert: DatabaseConnectionsNearlyUsed
       annotations:
-        description: At the limit, PostgreSQL refuses new connections. Each pod of
-          shop has its own pool, and a rollout adds pods. Make the pools smaller,
-          lower spec.scaling.maxReplicas, or raise spec.database.maxConnections of
-          Application prod/shop, which restarts the database.
-        summary: database shop-db uses more than 80% of its connections
+        description: At the limit, PostgreSQL rejects new connections. Each pod of
+          shop has its own connection pool, and a rollout adds pods. Make the pools
+          smaller, lower spec.scaling.maxReplicas, or raise spec.database.maxConnections
+          of Application prod/shop. Changing maxConnections restarts the database.
+        summary: database shop-db is using more than 80% of its connection limit
       expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
@@ -192,8 +192,8 @@ spec:
         team: payments
     - alert: DatabaseArchivingFails
       annotations:
-        description: New data is not backed up, and WAL fills the volume. Check the
-          ObjectStore, and see kubectl -n prod describe cluster.postgresql.cnpg.io
+        description: New data is not being backed up, and the unarchived WAL is filling
+          the volume. Check the ObjectStore, and see kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.
         summary: database shop-db cannot archive its WAL
       expr: max(cnpg_pg_stat_archiver_last_failed_time{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -222,9 +222,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"shop-db-[0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}

@@ -403,8 +403,8 @@ spec:
     rules:
     - alert: NoReadyPod
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop is down: none of its pods is ready'
       expr: max(quantile_over_time(0.5, kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"}[2m]))
         < 1 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
@@ -417,9 +417,9 @@ spec:
         team: payments
     - alert: PodsDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: shop has fewer ready pods than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: shop has fewer ready pods than desired
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -430,8 +430,8 @@ spec:
         team: payments
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          terdut logs -n prod shop --process workload --previous.
+        description: The container has restarted at least three times in the last
+          30 minutes. See kubectl terdut logs -n prod shop --process workload --previous.
         summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
@@ -442,8 +442,8 @@ spec:
         team: payments
     - alert: NoReadyPod
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop-tiles is down: none of its pods is ready'
       expr: max(quantile_over_time(0.5, kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-tiles"}[2m]))
         < 1 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-tiles"})
@@ -460,9 +460,9 @@ spec:
         worker: tiles
     - alert: PodsDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: shop-tiles has fewer ready pods than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: shop-tiles has fewer ready pods than desired
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-tiles"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-tiles"})
       for: 15m
@@ -474,8 +474,8 @@ spec:
         worker: tiles
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          terdut logs -n prod shop --process tiles --previous.
+        description: The container has restarted at least three times in the last
+          30 minutes. See kubectl terdut logs -n prod shop --process tiles --previous.
         summary: a pod of shop-tiles keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop-tiles"}[30m]))
         >= 3
@@ -488,7 +488,7 @@ spec:
     - alert: DatabaseDown
       annotations:
         description: See kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
-        summary: 'database shop-db is down: no primary answers'
+        summary: 'database shop-db is down: no primary instance is responding'
       expr: max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
         unless max(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"} == 1
         unless on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -502,9 +502,9 @@ spec:
         team: payments
     - alert: DatabaseRestarts
       annotations:
-        description: It has restarted at least twice within an hour. Look at its last
-          state in kubectl -n prod describe pod {{ $labels.pod }}. If that is OOMKilled,
-          raise spec.database.size of Application prod/shop.
+        description: The instance has restarted at least twice in the last hour. Check
+          its last state with kubectl -n prod describe pod {{ $labels.pod }}. If the
+          reason is OOMKilled, increase spec.database.size of Application prod/shop.
         summary: instance {{ $labels.pod }} of database shop-db keeps restarting
       expr: max by (pod) (increase(kube_pod_container_status_restarts_total{namespace="prod",pod=~"shop-db-[0-9]+",container="postgres"}[1h]))
         >= 2
@@ -519,7 +519,7 @@ spec:
         description: Check that Prometheus selects PodMonitor prod/shop-db, and see
           kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
         summary: Prometheus has no metrics for database shop-db, so an outage would
-          raise no alert
+          not raise an alert
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
       for: 5m
@@ -530,10 +530,10 @@ spec:
         team: payments
     - alert: DatabaseVolumeFull
       annotations:
-        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for a missing
-          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
-          shop-db.'
+        description: PostgreSQL stops when the volume is full. Increase spec.database.storage
+          of Application prod/shop. If the volume is filling quickly, check for a
+          missing standby or failed WAL archiving with kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
         summary: a volume of database shop-db has less than 5% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -546,10 +546,10 @@ spec:
         team: payments
     - alert: DatabaseVolumeNearlyFull
       annotations:
-        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for a missing
-          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
-          shop-db.'
+        description: PostgreSQL stops when the volume is full. Increase spec.database.storage
+          of Application prod/shop. If the volume is filling quickly, check for a
+          missing standby or failed WAL archiving with kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
         summary: a volume of database shop-db has less than 15% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -562,11 +562,11 @@ spec:
         team: payments
     - alert: DatabaseConnectionsNearlyUsed
       annotations:
-        description: At the limit, PostgreSQL refuses new connections. Each pod of
-          shop has its own pool, and a rollout adds pods. Make the pools smaller,
-          lower spec.scaling.maxReplicas, or raise spec.database.maxConnections of
-          Application prod/shop, which restarts the database.
-        summary: database shop-db uses more than 80% of its connections
+        description: At the limit, PostgreSQL rejects new connections. Each pod of
+          shop has its own connection pool, and a rollout adds pods. Make the pools
+          smaller, lower spec.scaling.maxReplicas, or raise spec.database.maxConnections
+          of Application prod/shop. Changing maxConnections restarts the database.
+        summary: database shop-db is using more than 80% of its connection limit
       expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
@@ -578,9 +578,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"(shop|shop-tiles)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
@@ -594,9 +595,10 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
           is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-tiles)-[a-z0-9]+"}

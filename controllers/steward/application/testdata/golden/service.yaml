@@ -1476,8 +1476,8 @@ spec:
     rules:
     - alert: NoReadyPod
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop is down: none of its pods is ready'
       expr: max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
@@ -1490,9 +1490,9 @@ spec:
         team: payments
     - alert: PodsDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: shop has fewer ready pods than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: shop has fewer ready pods than desired
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -1503,8 +1503,8 @@ spec:
         team: payments
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          terdut logs -n prod shop --process workload --previous.
+        description: The container has restarted at least three times in the last
+          30 minutes. See kubectl terdut logs -n prod shop --process workload --previous.
         summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
@@ -1515,8 +1515,8 @@ spec:
         team: payments
     - alert: NoReadyPod
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop-jobs is down: none of its pods is ready'
       expr: max(quantile_over_time(0.5, kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-jobs"}[2m]))
         < 1 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-jobs"})
@@ -1530,9 +1530,9 @@ spec:
         worker: jobs
     - alert: PodsDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: shop-jobs has fewer ready pods than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: shop-jobs has fewer ready pods than desired
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-jobs"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-jobs"})
       for: 15m
@@ -1544,8 +1544,8 @@ spec:
         worker: jobs
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          terdut logs -n prod shop --process jobs --previous.
+        description: The container has restarted at least three times in the last
+          30 minutes. See kubectl terdut logs -n prod shop --process jobs --previous.
         summary: a pod of shop-jobs keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop-jobs"}[30m]))
         >= 3
@@ -1557,8 +1557,8 @@ spec:
         worker: jobs
     - alert: NoReadyPod
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop-stream is down: none of its pods is ready'
       expr: max(quantile_over_time(0.5, kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-stream"}[2m]))
         < 1 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-stream"})
@@ -1572,9 +1572,9 @@ spec:
         worker: stream
     - alert: PodsDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: shop-stream has fewer ready pods than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: shop-stream has fewer ready pods than desired
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-stream"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-stream"})
       for: 15m
@@ -1586,8 +1586,8 @@ spec:
         worker: stream
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          terdut logs -n prod shop --process stream --previous.
+        description: The container has restarted at least three times in the last
+          30 minutes. See kubectl terdut logs -n prod shop --process stream --previous.
         summary: a pod of shop-stream keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop-stream"}[30m]))
         >= 3
@@ -1613,10 +1613,10 @@ spec:
         team: payments
     - alert: MigrationFailed
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why, and what to do next.
-        summary: the migration of shop has failed, and the new version is not rolled
-          out
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause and what to do next.
+        summary: the migration of shop has failed, so the new version is not being
+          rolled out
       expr: max(kube_job_failed{namespace="prod",job_name="shop-migration",condition="true"})
         == 1
       labels:
@@ -1627,7 +1627,7 @@ spec:
     - alert: DatabaseDown
       annotations:
         description: See kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
-        summary: 'database shop-db is down: no primary answers'
+        summary: 'database shop-db is down: no primary instance is responding'
       expr: max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
         unless max(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"} == 1
         unless on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -1641,9 +1641,9 @@ spec:
         team: payments
     - alert: DatabaseRestarts
       annotations:
-        description: It has restarted at least twice within an hour. Look at its last
-          state in kubectl -n prod describe pod {{ $labels.pod }}. If that is OOMKilled,
-          raise spec.database.size of Application prod/shop.
+        description: The instance has restarted at least twice in the last hour. Check
+          its last state with kubectl -n prod describe pod {{ $labels.pod }}. If the
+          reason is OOMKilled, increase spec.database.size of Application prod/shop.
         summary: instance {{ $labels.pod }} of database shop-db keeps restarting
       expr: max by (pod) (increase(kube_pod_container_status_restarts_total{namespace="prod",pod=~"shop-db-[0-9]+",container="postgres"}[1h]))
         >= 2
@@ -1658,7 +1658,7 @@ spec:
         description: Check that Prometheus selects PodMonitor prod/shop-db, and see
           kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
         summary: Prometheus has no metrics for database shop-db, so an outage would
-          raise no alert
+          not raise an alert
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
       for: 5m
@@ -1669,10 +1669,10 @@ spec:
         team: payments
     - alert: DatabaseVolumeFull
       annotations:
-        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for a missing
-          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
-          shop-db.'
+        description: PostgreSQL stops when the volume is full. Increase spec.database.storage
+          of Application prod/shop. If the volume is filling quickly, check for a
+          missing standby or failed WAL archiving with kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
         summary: a volume of database shop-db has less than 5% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -1685,10 +1685,10 @@ spec:
         team: payments
     - alert: DatabaseVolumeNearlyFull
       annotations:
-        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for a missing
-          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
-          shop-db.'
+        description: PostgreSQL stops when the volume is full. Increase spec.database.storage
+          of Application prod/shop. If the volume is filling quickly, check for a
+          missing standby or failed WAL archiving with kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.
         summary: a volume of database shop-db has less than 15% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -1701,11 +1701,11 @@ spec:
         team: payments
     - alert: DatabaseConnectionsNearlyUsed
       annotations:
-        description: At the limit, PostgreSQL refuses new connections. Each pod of
-          shop has its own pool, and a rollout adds pods. Make the pools smaller,
-          lower spec.scaling.maxReplicas, or raise spec.database.maxConnections of
-          Application prod/shop, which restarts the database.
-        summary: database shop-db uses more than 80% of its connections
+        description: At the limit, PostgreSQL rejects new connections. Each pod of
+          shop has its own connection pool, and a rollout adds pods. Make the pools
+          smaller, lower spec.scaling.maxReplicas, or raise spec.database.maxConnections
+          of Application prod/shop. Changing maxConnections restarts the database.
+        summary: database shop-db is using more than 80% of its connection limit
       expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
@@ -1717,8 +1717,8 @@ spec:
         team: payments
     - alert: DatabaseArchivingFails
       annotations:
-        description: New data is not backed up, and WAL fills the volume. Check the
-          ObjectStore, and see kubectl -n prod describe cluster.postgresql.cnpg.io
+        description: New data is not being backed up, and the unarchived WAL is filling
+          the volume. Check the ObjectStore, and see kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.
         summary: database shop-db cannot archive its WAL
       expr: max(cnpg_pg_stat_archiver_last_failed_time{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -1747,8 +1747,8 @@ spec:
         team: payments
     - alert: CacheDown
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop-cache is down: none of its pods is ready'
       expr: max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-cache"})
         == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-cache"})
@@ -1761,8 +1761,8 @@ spec:
         team: payments
     - alert: CacheNearlyFull
       annotations:
-        description: It refuses new keys and jobs when it is full. Check that the
-          workers keep up, or raise spec.cache.size of Application prod/shop.
+        description: When the cache is full, it rejects new keys and jobs. Check that
+          the workers are keeping up, or increase spec.cache.size of Application prod/shop.
         summary: cache shop-cache is more than 90% full
       expr: max(container_memory_rss{namespace="prod",pod=~"shop-cache-[a-z0-9]+-[a-z0-9]{5}",container="cache"})
         > 0.9 * 402653184
@@ -1774,7 +1774,7 @@ spec:
         team: payments
     - alert: VolumeFull
       annotations:
-        description: Raise its storage in Application prod/shop.
+        description: Increase the volume's storage size in Application prod/shop.
         summary: volume {{ $labels.persistentvolumeclaim }} has less than 5% free
           space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-cache|shop-data"}
@@ -1788,7 +1788,7 @@ spec:
         team: payments
     - alert: VolumeNearlyFull
       annotations:
-        description: Raise its storage in Application prod/shop.
+        description: Increase the volume's storage size in Application prod/shop.
         summary: volume {{ $labels.persistentvolumeclaim }} has less than 15% free
           space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-cache|shop-data"}
@@ -1802,9 +1802,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop|shop-jobs|shop-stream|shop-cache)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+|shop-tidy-[0-9]+-[a-z0-9]{5}"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
@@ -1818,9 +1819,10 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
           is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-jobs|shop-stream|shop-cache)-[a-z0-9]+"}

@@ -728,8 +728,8 @@ spec:
     rules:
     - alert: NoReadyPod
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop is down: none of its pods is ready'
       expr: max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
@@ -742,9 +742,9 @@ spec:
         team: payments
     - alert: PodsDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: shop has fewer ready pods than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: shop has fewer ready pods than desired
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -755,8 +755,8 @@ spec:
         team: payments
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          terdut logs -n prod shop --process workload --previous.
+        description: The container has restarted at least three times in the last
+          30 minutes. See kubectl terdut logs -n prod shop --process workload --previous.
         summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
@@ -767,8 +767,9 @@ spec:
         team: payments
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          -n prod logs deployment/shop -c {{ $labels.container }} --previous.
+        description: The sidecar has restarted at least three times in the last 30
+          minutes. See kubectl -n prod logs deployment/shop -c {{ $labels.container
+          }} --previous.
         summary: sidecar {{ $labels.container }} of shop keeps restarting
       expr: max by (container) (increase(kube_pod_init_container_status_restarts_total{namespace="prod",container=~"nginx",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
@@ -779,10 +780,10 @@ spec:
         team: payments
     - alert: ScaledToMaximum
       annotations:
-        description: Its autoscaler has been at the limit for half an hour. Look at
-          the load (kubectl -n prod describe hpa shop-mail), and raise spec.workers[mail].scaling.maxReplicas
-          if the load is real.
-        summary: shop-mail is at its maximum number of pods
+        description: The autoscaler has been at its limit for 30 minutes. Check the
+          load (kubectl -n prod describe hpa shop-mail), and raise spec.workers[mail].scaling.maxReplicas
+          if the load is legitimate.
+        summary: shop-mail is scaled to its maximum number of pods
       expr: max(kube_horizontalpodautoscaler_status_current_replicas{namespace="prod",horizontalpodautoscaler="shop-mail"})
         >= 8
       for: 30m
@@ -794,8 +795,8 @@ spec:
         worker: mail
     - alert: NoReadyPod
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop-mail is down: none of its pods is ready'
       expr: max(quantile_over_time(0.5, kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-mail"}[2m]))
         < 1 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-mail"})
@@ -809,9 +810,9 @@ spec:
         worker: mail
     - alert: PodsDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: shop-mail has fewer ready pods than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: shop-mail has fewer ready pods than desired
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-mail"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-mail"})
       for: 15m
@@ -823,8 +824,8 @@ spec:
         worker: mail
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          terdut logs -n prod shop --process mail --previous.
+        description: The container has restarted at least three times in the last
+          30 minutes. See kubectl terdut logs -n prod shop --process mail --previous.
         summary: a pod of shop-mail keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop-mail"}[30m]))
         >= 3
@@ -850,7 +851,7 @@ spec:
         team: payments
     - alert: VolumeFull
       annotations:
-        description: Raise its storage in Application prod/shop.
+        description: Increase the volume's storage size in Application prod/shop.
         summary: volume {{ $labels.persistentvolumeclaim }} has less than 5% free
           space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-data"}
@@ -864,7 +865,7 @@ spec:
         team: payments
     - alert: VolumeNearlyFull
       annotations:
-        description: Raise its storage in Application prod/shop.
+        description: Increase the volume's storage size in Application prod/shop.
         summary: volume {{ $labels.persistentvolumeclaim }} has less than 15% free
           space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-data"}
@@ -878,9 +879,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"(shop|shop-mail)-[a-z0-9]+-[a-z0-9]{5}|shop-tidy-[0-9]+-[a-z0-9]{5}"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
@@ -894,9 +896,10 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
           is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-mail)-[a-z0-9]+"}

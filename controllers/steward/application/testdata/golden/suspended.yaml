@@ -437,9 +437,9 @@ spec:
     rules:
     - alert: PodsDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: shop has fewer ready pods than it should
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
+        summary: shop has fewer ready pods than desired
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -450,8 +450,8 @@ spec:
         team: payments
     - alert: CrashLooping
       annotations:
-        description: It was restarted three times within half an hour. See kubectl
-          terdut logs -n prod shop --process workload --previous.
+        description: The container has restarted at least three times in the last
+          30 minutes. See kubectl terdut logs -n prod shop --process workload --previous.
         summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
@@ -462,8 +462,8 @@ spec:
         team: payments
     - alert: CacheDown
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
+        description: The output of kubectl -n prod describe application.platform.steward.sh
+          shop shows the cause.
         summary: 'shop-cache is down: none of its pods is ready'
       expr: max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-cache"})
         == 0 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-cache"})
@@ -476,9 +476,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop|shop-cache)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
@@ -492,9 +493,10 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume cannot move until the node is back
-          or removed. If it will not return, have the platform team power it off,
-          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods that use a volume cannot move to another node until
+          this node recovers or is removed. If the node will not recover, ask the
+          platform team to power it off, and then to delete the Node or run kubectl
+          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
           is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop-cache)-[a-z0-9]+"}

@@ -384,7 +384,7 @@ spec:
 ---
 # Cluster shop-db: retained, condition "DatabaseReady", needs [], after []
 # ScheduledBackup shop-db: owned, condition "BackupReady", needs [Cluster shop-db], after []
-#   blocked (stalled false, retry 0s): Progressing: backups wait until Cluster shop-db is ready
+#   blocked (stalled false, retry 0s): Progressing: backups will start once Cluster shop-db is ready
 # RabbitmqCluster shop-queue: retained, condition "QueueReady", needs [], after []
 # Secret shop-cache: once, condition "CacheReady", needs [], after []
 # RedisFailover shop-cache: owned, condition "CacheReady", needs [], after []

@@ -5,7 +5,7 @@
 # ServiceAccount shop: owned, condition "WorkloadReady", needs [], after []
 # ConfigMap shop: owned, condition "WorkloadReady", needs [], after []
 # Deployment shop: owned, condition "WorkloadReady", needs [Cluster shop-db PersistentVolumeClaim shop-data], after [ServiceAccount shop ConfigMap shop]
-#   blocked (stalled false, retry 0s): SecretNotFound: the pods start when the credentials of the database are in Secret "shop-db-app", which its operator creates; this is normal only at first
+#   blocked (stalled false, retry 0s): SecretNotFound: the pods will start once the database's operator has written the credentials to Secret "shop-db-app"; this is normal only at first
 # CronJob shop.backup: owned, condition "VolumeBackupReady", needs [PersistentVolumeClaim shop-data ServiceAccount shop], after []
 apiVersion: batch/v1
 kind: CronJob

@@ -30,7 +30,7 @@ spec:
 # ServiceAccount shop: owned, condition "WorkloadReady", needs [], after []
 # ConfigMap shop: owned, condition "WorkloadReady", needs [], after []
 # Deployment shop: owned, condition "WorkloadReady", needs [PersistentVolumeClaim shop-data], after [ServiceAccount shop ConfigMap shop]
-#   blocked (stalled false, retry 15s): Progressing: waiting for the volume to be restored from staging-old; if that lasts, see kubectl -n prod describe job shop.restore
+#   blocked (stalled false, retry 15s): Progressing: waiting for the volume to be restored from staging-old. If this takes too long, see kubectl -n prod describe job shop.restore
 # Job shop.restore: once, condition "VolumeReady", needs [PersistentVolumeClaim shop-data ServiceAccount shop], after [PersistentVolumeClaim shop-data]
 apiVersion: batch/v1
 kind: Job
@@ -194,5 +194,5 @@ spec:
           claimName: shop-data
 ---
 # CronJob shop.backup: owned, condition "VolumeBackupReady", needs [PersistentVolumeClaim shop-data ServiceAccount shop], after []
-#   blocked (stalled false, retry 0s): Progressing: waiting for PersistentVolumeClaim shop-data to have its files
+#   blocked (stalled false, retry 0s): Progressing: waiting for PersistentVolumeClaim shop-data to be created or restored
 # PrometheusRule shop: owned, condition "MonitoringReady", needs [], after []
