@@ -110,10 +110,11 @@ func checkSameDatabase(app *v1alpha1.Application, snap *live.Snapshot, number in
 }
 
 // CutoverRejection returns the message that rejects a rollback to a revision with a different database. Such a rollback is
-// allowed only if a user names the revision explicitly, and the message lists the user's options.
+// allowed only if a user names the revision explicitly, and the message lists the user's options. The status
+// truncates the message at 300 characters, so a longer text would cut off the command.
 func CutoverRejection(app *v1alpha1.Application, targetRevision int64, old, current string) string {
 	return fmt.Sprintf("the revision uses the old database (Secret %s), not the current one (Secret %s). To keep the "+
-		"current one, set a working image in the manifest. To go back without newer rows, set the old database in "+
+		"current one, set a working image in the manifest. To return without newer rows, set the old database in "+
 		"the manifest, or run kubectl terdut rollback -n %s application/%s --to %d",
 		old, current, app.Namespace, app.Name, targetRevision)
 }

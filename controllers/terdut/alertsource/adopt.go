@@ -25,9 +25,9 @@ func (m *member) Adopt(ctx context.Context, o remote.Object) error {
 	ref := m.source.Spec.ExistingKeySecretRef
 	if ref == nil {
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyUnknown,
-			"the team already has an integration named %q, and its key cannot be retrieved from the server. To adopt "+
-				"it, set spec.existingKeySecretRef to a Secret that contains its url and key. Otherwise choose "+
-				"another name, or delete the integration on the server", o.Name)
+			"the team already has an integration named %q, whose key cannot be retrieved. Set "+
+				"spec.existingKeySecretRef to a Secret with its url and key, choose another name, or delete the "+
+				"integration on the server", o.Name)
 	}
 	// The operator does not watch the user's Secret, so poll for changes to it.
 	m.w.RequeueAfter(time.Minute)

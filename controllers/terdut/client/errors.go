@@ -96,8 +96,7 @@ func explainResponse(e *terdutapi.Error, sent specContent, doing string) *status
 
 func unexpected(doing string, err error) *status.Error {
 	return status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer,
-		"cannot %s: %v. Check that the server is a terdut-server and that its version is recent enough. "+
-			status.CheckServer, doing, err)
+		"cannot %s: %v. Check that this is a recent terdut-server. "+status.CheckServer, doing, err)
 }
 
 // NotOffered reports whether a call failed because the server does not implement the endpoint. A 404 with a JSON body

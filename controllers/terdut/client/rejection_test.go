@@ -20,7 +20,7 @@ func TestAdviceFitsTheCall(t *testing.T) {
 		"a refused deletion":    {"DELETE", 400, nothingOfSpec, "^UnexpectedAnswer: .*Correct the problem on the server.*check-server"},
 		"a refused value":       {"PUT", 400, valuesOfSpec, "^Invalid: .*in the spec or on the server.*check-server"},
 		"no value of the spec":  {"POST", 422, nothingOfSpec, "^Invalid: cannot do it because the server rejected the request. The server may expect.*check-server"},
-		"a failed reading back": {"GET", 400, valuesOfSpec, "^UnexpectedAnswer: .*Check that the server is a terdut-server.*check-server"},
+		"a failed reading back": {"GET", 400, valuesOfSpec, "^UnexpectedAnswer: .*Check that this is a recent terdut-server.*check-server"},
 	} {
 		err := Explain(sending(c.sent, &terdutapi.Error{Method: c.method, Status: c.status}), "do it")
 		NewWithT(t).Expect(err).To(MatchError(MatchRegexp(c.want)), name)

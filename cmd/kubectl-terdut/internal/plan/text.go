@@ -139,7 +139,7 @@ func table(rows []preview.Change, red func(string) string) string {
 
 // waitsFor matches the prefix of a note about a waiting object. The prefix is removed, because the row already shows
 // the action and the name of the object.
-var waitsFor = regexp.MustCompile(`^Progressing: (waiting|\S+ \S+ waits) for `)
+var waitsFor = regexp.MustCompile(`^Progressing: (waiting|\S+ \S+ is waiting) for `)
 
 func wordingOf(action preview.Action) wording {
 	if i := slices.IndexFunc(wordings, func(w wording) bool { return w.action == action }); i >= 0 {

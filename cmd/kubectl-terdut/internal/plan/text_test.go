@@ -52,7 +52,7 @@ func TestText(t *testing.T) {
 		{Kind: "Job", Name: "shop-migration", Action: preview.Run},
 		{Kind: "ConfigMap", Name: "shop", Action: preview.Unchanged},
 		{Kind: "CronJob", Name: "shop-tidy", Action: preview.Changed, Fields: []string{"spec.schedule"}},
-		{Kind: "Service", Name: "shop", Action: preview.Waiting, Notes: []string{"Progressing: Service shop waits for Deployment shop"}},
+		{Kind: "Service", Name: "shop", Action: preview.Waiting, Notes: []string{"Progressing: Service shop is waiting for Deployment shop"}},
 	})
 	team := Compare(nil, clustertest.Parse(t, "{kind: TerdutTeam, metadata: {namespace: payments, name: a}}"))
 	other := Skip(clustertest.Parse(t, "{kind: Namespace, metadata: {name: payments}}"))
