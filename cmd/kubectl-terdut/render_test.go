@@ -49,8 +49,8 @@ func TestRenderNamesAllMistakes(t *testing.T) {
 	})
 	stdout, stderr, err := execute("render -f shop.yaml")
 	g.Expect(stderr).To(Equal(`shop.yaml: Application default/shop
-  spec.database.storage: storage is a size such as 20Gi, and at least 100Mi
-  spec.observability.objectives.availability: must be text: put the value in quotes; availability is a percentage from 95 to 99.99, such as 99 or "99.9"
+  spec.database.storage: storage must be a size of at least 100Mi, such as 20Gi
+  spec.observability.objectives.availability: must be text: put the value in quotes; availability must be a percentage from 95 to 99.99, such as 99 or "99.9"
   spec.workload.replica: unknown field: did you mean replicas? spec.workload also accepts args, command, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
 `))
 	g.Expect(err).To(MatchError("the manifest has 3 mistakes"))

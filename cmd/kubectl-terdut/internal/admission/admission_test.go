@@ -52,7 +52,7 @@ func TestExplainLeavesOutWhatTheServerAccepts(t *testing.T) {
 	const manifest = `{apiVersion: platform.steward.sh/v1alpha1, kind: Application, metadata: {name: shop, namespace: a},
   spec: {team: a, owner: b, ofALaterRelease: true, workers: [{name: mail, replica: 2}]}}`
 	const misspelt = "spec.workers[0].replica: unknown field: did you mean replicas?"
-	const rule = "migration, workers, jobs and volume need workload: add it, or remove them"
+	const rule = "migration, workers, jobs and volume require a workload. Add workload, or remove these fields"
 	for rejection, want := range map[string]string{
 		`strict decoding error: unknown field "spec.workers[0].replica"`:   misspelt,
 		`.spec.workers[name="mail"].replica: field not declared in schema`: misspelt,
