@@ -219,7 +219,7 @@ var (
 	toAnnotate     = regexp.MustCompile(`annotate (?:--overwrite )?sapp shop (?:--overwrite )?(\S+?)=(\S+?)\.?(?: |$)`)
 	toCreateSecret = regexp.MustCompile(`create secret generic (\S+) --from-literal=(\w+)=`)
 	toDelete       = regexp.MustCompile(`(\w+ [-\w]+) exists and belongs to another owner`)
-	toSetVersion   = regexp.MustCompile(`spec.database.version.*set it to ("\d+")`)
+	toSetVersion   = regexp.MustCompile(`Set spec.database.version to ("\d+")`)
 )
 
 // follow does what the message of a problem says, and reports whether it says anything.
@@ -245,11 +245,11 @@ func (r *run) follow(problem metav1.Condition) bool {
 		r.edit([]string{"route.filters: null"})
 	case strings.Contains(problem.Message, "spec.route.annotations need"):
 		r.edit([]string{"route.ingressClass: traefik"})
-	case strings.Contains(problem.Message, "set spec.route.gateway"):
+	case strings.Contains(problem.Message, "Set spec.route.gateway"):
 		r.edit([]string{"route.gateway.name: public"})
 	case strings.Contains(problem.Message, "spec.volume.storage") && r.app().Spec.Volume.Storage == tooLarge:
 		r.edit([]string{"volume.storage: 6Gi"})
-	case strings.Contains(problem.Message, "remove spec.volume.shared"):
+	case strings.Contains(strings.ToLower(problem.Message), "remove spec.volume.shared"):
 		r.edit([]string{"volume.shared: null", "scaling: null", "workload.replicas: null"})
 	case strings.Contains(problem.Message, "the volume from "+missingRepository):
 		r.edit([]string{"volume.restore: {repository: old}"})

@@ -235,7 +235,7 @@ func TestPlanSaysWhatWaits(t *testing.T) {
 		}
 		for child, want := range map[string]string{
 			"HTTPRoute shop":      "/api stays on shop-api:4000 until the pods of shop-rest:4000 are ready",
-			"Deployment shop-api": "it serves until its path has moved",
+			"Deployment shop-api": "it keeps serving until the route no longer sends requests to it",
 		} {
 			if !slices.Contains(notes[child], want) {
 				t.Errorf("%s has the notes %q, and lacks %q", child, notes[child], want)

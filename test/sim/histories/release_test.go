@@ -44,7 +44,7 @@ func TestDrainDoesNotFailARelease(t *testing.T) {
 			s.then("edit", withImage("2"), worker)
 			s.pass(drainTime - 2*settled)
 			s.Expect(s.condition("Stalled").Status).To(BeEmpty())
-			s.Expect(s.condition("WorkersReady").Message).To(ContainSubstring("its grace period lasts until"))
+			s.Expect(s.condition("WorkersReady").Message).To(ContainSubstring("Its grace period lasts until"))
 
 			s.pass(2 * settled)
 			s.Expect(s.isReady()).To(BeTrue())
@@ -155,7 +155,7 @@ func TestRollbackChecksTheRevisionThatStillRuns(t *testing.T) {
 		s.then("edit", withImage("2"+migrationFails), "workload.envFrom: null")
 		s.then("delete", "ConfigMap "+teamConfig)
 		s.then("rollback", "1")
-		s.Expect(s.condition("WorkloadReady").Message).To(HaveSuffix("That is needed by revision 1, which still runs"))
+		s.Expect(s.condition("WorkloadReady").Message).To(HaveSuffix("This requirement comes from revision 1, which is still running"))
 		s.Expect(s.app().Status.Revision.Rollback.Refusal).To(ContainSubstring(`ConfigMap "settings" does not exist`))
 
 		s.create(object("v1", "ConfigMap", s.id("", teamConfig)))

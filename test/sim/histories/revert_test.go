@@ -55,7 +55,7 @@ func TestPlanAnnouncesAnotherAttemptAndARevert(t *testing.T) {
 				s.then("delete", "Job shop-migration")
 			}
 			s.Expect(s.planOfMigration("workload.args: [other]").Action).NotTo(Equal(preview.Run))
-			s.Expect(s.planOfMigration(addedVariable)).To(runsWith("one more attempt"))
+			s.Expect(s.planOfMigration(addedVariable)).To(runsWith("the failed migration is retried once"))
 			s.Expect(s.planOfWorkload(addedVariable).Action).To(Equal(preview.Restarted))
 			s.then("edit", addedVariable)
 			s.Expect(s.isReady()).To(BeTrue())

@@ -41,7 +41,8 @@ func TestIgnoredRestoreIsHeldUntilTheOldDatabaseIsDeleted(t *testing.T) {
 			edits := []string{pastedRestore, "database.version: '18'", "workload.image: " + repository + "2"}
 			s.Expect(s.preview(edited(s.specs[len(s.specs)-1], edits...))).To(ContainElement(And(
 				HaveField("Name", "shop-db"), HaveField("Action", preview.Stalled),
-				HaveField("Notes", ConsistOf(HavePrefix("RestoreIgnored"), HavePrefix("the new major version has a new archive"))))))
+				HaveField("Notes", ConsistOf(HavePrefix("RestoreIgnored"),
+					HavePrefix("the new PostgreSQL major version writes its backups to a new archive"))))))
 
 			s.then("edit", edits...)
 			s.expectHeld()

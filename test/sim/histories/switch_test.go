@@ -68,7 +68,8 @@ func TestSwitchWaitsForAConsole(t *testing.T) {
 			s.then("create", "database: {}", "tier: development", block)
 			s.then("console", "psql")
 			command := "kubectl -n team delete job " + s.console()
-			s.Expect(s.planOfWorkload(toOwn).Notes).To(ContainElement(And(HavePrefix("the switch waits for Job"), HaveSuffix(command))))
+			s.Expect(s.planOfWorkload(toOwn).Notes).To(ContainElement(And(
+				HavePrefix("the database cutover is waiting for Job"), HaveSuffix(command))))
 
 			s.then("edit", toOwn)
 			s.Expect(s.serving()).To(ConsistOf("shop-db-app"))
@@ -123,13 +124,13 @@ func TestOwnSecretsAreNoSwitch(t *testing.T) {
 }
 
 func TestOnlyARequestRollsBackAcrossASwitch(t *testing.T) {
-	for _, policy := range []string{"Wait", "Rollback"} {
+	for policy, verb := range map[string]string{"Wait": "would be", "Rollback": "is"} {
 		tell(t, func(s story) {
 			s.then("create", "database: {}", "tier: development", "rollout: {timeout: 2m, onFailure: "+policy+"}")
 			s.then("edit", toOwn, "workload.image: "+repository+"2"+neverReady)
 			s.Expect(s.serving()).To(ConsistOf("own"))
-			_, advice, _ := strings.Cut(s.condition("Stalled").Message, "rollback to revision 1 is refused: ")
-			s.Expect(advice).To(HavePrefix("it has the database of Secret shop-db-app, and the service has moved to Secret own"))
+			_, advice, _ := strings.Cut(s.condition("Stalled").Message, "rollback to revision 1 "+verb+" rejected: ")
+			s.Expect(advice).To(HavePrefix("the revision uses the old database (Secret shop-db-app), not the current one (Secret own)"))
 			s.Expect(advice).To(HaveSuffix("kubectl terdut rollback -n team application/shop --to 1"))
 
 			s.then("rollback", "1")

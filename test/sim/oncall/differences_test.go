@@ -39,8 +39,8 @@ const (
 	otherGroups  = "UnexpectedAnswer: .*" + wire.TeamMemberGroup + checkServer
 	otherLevel   = "UnexpectedAnswer: .*" + wire.EscalationLevelTimeout + checkServer
 	otherTimeout = "UnexpectedAnswer: .*" + wire.DeadmanSwitchTimeout + checkServer
-	incidents    = "UnexpectedAnswer: .*the team has open incidents: remove the cause on the server" + checkServer
-	unlisted     = "NameConflict: .*key cannot see"
+	incidents    = "UnexpectedAnswer: .*the team has open incidents. Correct the problem on the server" + checkServer
+	unlisted     = "NameConflict: .*not visible with the operator's API key"
 	waits        = "WaitingForTeam: "
 )
 
