@@ -38,6 +38,7 @@ var steps = []struct {
 	{"definitions keep all stored fields", "0.1", upgrade.definitionsKeepFields},
 	{"the operator starts", "0.1", upgrade.startOperator},
 	{"deletions that had begun end", "0.1", upgrade.pendingDeletionsEnd},
+	{"statuses with warnings are rewritten", "0.9", upgrade.storedWarningsAreRewritten},
 	{"everything is reconciled", "0.1", upgrade.reconcileAll},
 	{"Secrets are taken over", "0.1", upgrade.secretsAreApplied},
 	{"obsolete Secrets are removed", "0.1", upgrade.obsoleteSecretsAreRemoved},
