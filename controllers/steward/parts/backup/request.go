@@ -57,7 +57,7 @@ func NextStatus(
 	}
 	if request.Volume.Is(steward.BackupRunning) {
 		if request.Database.Is(steward.BackupRunning) {
-			request.Volume = runningPart("waiting for the database backup to finish")
+			request.Volume = runningPart("waiting for the backup of the database")
 		} else {
 			begun := cmp.Or(ptr.Deref(request.Database, steward.BackupPart{}).CompletionTime, &request.StartTime)
 			progress := volumeProgress(app, snap, request)
