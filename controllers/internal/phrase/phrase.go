@@ -11,7 +11,7 @@ package phrase
 
 import "fmt"
 
-// Phrases that the status writer recognizes in the conditions of all kinds.
+// Phrases that package status searches for in the messages of conditions, to decide which Events to record.
 const (
 	// NormalAtFirst ends the message of a wait that is expected while an object starts, but indicates a fault later on.
 	// The status writer uses it to choose between a Normal and a Warning Event.

@@ -164,7 +164,7 @@ func (p Pods) IsScaledToZero() bool {
 }
 
 // PodsOf returns the observed state of the given Deployment or CronJob of an Application. It returns the zero value if
-// the process has not been read.
+// that object has not been loaded into the snapshot.
 func (snap *Snapshot) PodsOf(app *v1alpha1.Application, process kinds.Ref) Pods {
 	if process.Name == app.Name {
 		return snap.Workload

@@ -41,8 +41,8 @@ func (k *Keeper) rotate(ctx context.Context, w *status.Writer, server *v1alpha1.
 	return k.renew(ctx, w, server, ring, grace, reason)
 }
 
-// renew creates a new API key for the operator and stores it in place of the current key. The caller must have read
-// ring from the API server, not from the cache.
+// renew creates a new API key for the operator and stores it in place of the current key. The keyring argument must
+// come from the API server, not from the cache.
 func (k *Keeper) renew(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, grace time.Duration, reason string,
 ) error {

@@ -44,8 +44,9 @@ func (r *Revisions) planCutover(ctx context.Context, c client.Reader, to int64, 
 	return rollback, nil
 }
 
-// cutoverNotice returns a notice that the pods move to the database of the given revision, and that the rows written
-// since the last cutover stay in the current database.
+// cutoverNotice returns the text that warns a user of a cutover. The text says that the pods will connect to the
+// database of the given revision. It adds that rows written to the current database since the previous cutover are not
+// copied.
 func cutoverNotice(number int64, current, target string) string {
 	return fmt.Sprintf("Revision %d uses the database of Secret %s. All pods will be stopped, and the rows written "+
 		"since the last cutover stay behind in the database of Secret %s.", number, target, current)
