@@ -82,7 +82,7 @@ func TestSwitchOutlastsFailedEdit(t *testing.T) {
 				return failing
 			}
 			return nil
-		}), patch(theirSwitch, "spec: {timeout: 20m}"), passes(soon), explains(theirSwitch, "Meanwhile the switch"),
+		}), patch(theirSwitch, "spec: {timeout: 20m}"), passes(soon), explains(theirSwitch, "In the meantime, the temporary dead man's switch"),
 			withFault(nil), passes(soon), ready(theirSwitch), noStrays)...)
 	})
 }

@@ -43,7 +43,7 @@ func TestEnforcementAsksNoGitServer(t *testing.T) {
 			patch(theBox, "spec: {owner: {user: bob}}"), withoutReviews, shows("RoleBinding tend-app-box/tend-owner", "{.subjects[*].name}", "bob"),
 		},
 		"deletion": {
-			remove(theBox), withoutReviews, absent(theSandbox), explains(theBox, "is being withdrawn"),
+			remove(theBox), withoutReviews, absent(theSandbox), explains(theBox, "waiting for the promotion's pull request to be closed"),
 			settle, absent(theBox), pullRequests("first closed"),
 		},
 	} {

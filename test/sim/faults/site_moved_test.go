@@ -73,7 +73,7 @@ func TestBackupsMove(t *testing.T) {
 		),
 		"a mistyped store": start.and(
 			useStore("bakups"), messageHas(steward.ConditionBackupReady, `still go to ObjectStore "backups"`, 1),
-			messageHas(steward.ConditionVolumeBackupReady, "keep their bucket", 1),
+			messageHas(steward.ConditionVolumeBackupReady, "still go to their current bucket", 1),
 			shows("PrometheusRule platform/shop", `{..rules[?(@.alert=="BackupStoreLost")].alert}`, ""),
 			useStore("backups"), stays,
 		),

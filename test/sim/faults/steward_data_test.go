@@ -22,7 +22,7 @@ func dataChanges() []scenario {
 			patch(theShop, "spec: {queue: {size: large}}"), says(theShop, "QueueReady", "False Progressing"), observed, ready(theShop),
 		}},
 		{name: "cache-grows", before: start.and(has("1Gi")), steps: steps{
-			patch(theShop, "spec: {cache: {storage: 2Gi}}"), mentions("Ready", "grows from 1Gi to 2Gi"), has("2Gi"), ready(theShop),
+			patch(theShop, "spec: {cache: {storage: 2Gi}}"), mentions("Ready", "is being expanded from 1Gi to 2Gi"), has("2Gi"), ready(theShop),
 		}},
 	}
 }

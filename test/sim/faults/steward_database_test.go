@@ -34,7 +34,7 @@ func fullDisks() []scenario {
 		"conditions: [{type: Ready, status: 'False'}, "+archivingFails+"]}")
 	return []scenario{{name: "disk-full", before: start, steps: steps{
 		fill, says(theShop, "Stalled", "True DiskFull"),
-		mentions("DatabaseReady", "the disk of shop-db-1 is full: raise spec.database.storage above 10Gi"),
+		mentions("DatabaseReady", "the disk of shop-db-1 is full. Raise spec.database.storage above 10Gi"),
 		mentions("DatabaseReady", "the bucket is gone"), mentions("BackupReady", "the bucket is gone"),
 		patch(theShop, "spec: {database: {storage: 20Gi}}"), shows(claim, "{.spec.resources.requests.storage}", "20Gi"),
 		unannotate(theDatabase, cnpg.AnnotationLoop), ready(theShop), created(claim, 0),
@@ -90,7 +90,7 @@ func cutovers() []scenario {
 	}
 	return []scenario{
 		{name: "cutover-and-back", before: start.and(apply(oldPod)), steps: steps{
-			toCopy, run("shop-db-app", "0", "true"), mentions("WorkloadReady", "pod old to end"),
+			toCopy, run("shop-db-app", "0", "true"), mentions("WorkloadReady", "pod old to terminate"),
 			remove("Pod platform/old"), run("copy-db-app", "1", "false"), ready(theShop), isKept(theDatabase),
 			shopWith("{}"), run("shop-db-app", "1", "false"), ready(theShop), created(theDatabase, 0),
 		}},
@@ -140,7 +140,7 @@ func losses() []scenario {
 	restore := func(block string) step { return patch(theShop, "spec: {database: {restore: "+block+"}}") }
 	return []scenario{
 		{name: "database-restored", before: start.and(patch(theDatabase, "spec: {imageName: 'mirror/pg:17.2-bookworm'}")), steps: steps{
-			lose(theDatabase), lost, window(backupTime), pasteRestore, ready(theShop), mentions("DatabaseReady", "remove spec.database.restore"),
+			lose(theDatabase), lost, window(backupTime), pasteRestore, ready(theShop), mentions("DatabaseReady", "Remove spec.database.restore"),
 			shows(theDatabase, "{.spec.imageName}", "mirror/pg:17.2-bookworm"), created(theFirstBackup, 1), created(theMigration, 1), lose(theDatabase), lost,
 		}},
 		{name: "database-given-up", before: start.and(lose(theDatabase)), steps: steps{

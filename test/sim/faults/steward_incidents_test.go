@@ -52,10 +52,10 @@ func incidents() []scenario {
 		{name: "rollback-without-its-configmap", before: configured(), steps: steps{
 			patch(theShop, "spec: {workload: {image: 'example.com/shop:broken', envFrom: null}}"), remove("ConfigMap platform/settings"),
 			patch(theShop, "spec: {rollout: {onFailure: Rollback}}"),
-			mentions("Ready", `The rollback to revision 1 is refused: spec.workload.envFrom: ConfigMap "settings"`),
+			mentions("Ready", `The rollback to revision 1 is rejected: spec.workload.envFrom: ConfigMap "settings"`),
 		}},
 		{name: "rollback-to-a-broken-worker", before: partlyServed, steps: steps{
-			rollBack(4), mentions("Ready", "no rollout of it is recorded"), rollBack(3), rolledBack, revisionsAre(5, 3, "2", 0, 1),
+			rollBack(4), mentions("Ready", "no record that the revision was ever rolled out"), rollBack(3), rolledBack, revisionsAre(5, 3, "2", 0, 1),
 		}},
 		{name: "rollback-without-the-secret-of-a-job", before: released().and(
 			putSecret("a", token), patch(theShop, jobWithToken), release("2"), remove("Secret platform/a"),
@@ -99,7 +99,7 @@ func TestRolloutsNameTheirCause(t *testing.T) {
 		}))
 	}
 	referenceOf(t, &scenario{name: t.Name(), before: configured(), steps: steps{
-		putSettings("new"), announces("restart for a changed value in ConfigMap settings or Secret shop"),
+		putSettings("new"), announces("restart because a value changed in ConfigMap settings or Secret shop"),
 		release("2"), announces("release of revision 2: " + forward),
 		rollBack(1), announces("rollback to revision 1: " + back),
 		planNotes("shop", "ends the rollback: "+forward), planNotes("shop-mail", forward), planNotes("shop-tidy", forward),

@@ -114,7 +114,7 @@ func otherOperators() []scenario {
   spec: {hostnames: [b.example.com, c.example.com], parentRefs: [{namespace: %s, name: public, sectionName: %s}]}}`
 		scaledObject = `{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: consumer, namespace: platform},
   spec: {scaleTargetRef: {name: %s}}}`
-		warning = "another namespace routes b.example.com too"
+		warning = "another namespace also has a route for b.example.com"
 	)
 	start := steps{apply(namespaces)}
 	routed := application("shop", web+", route: {hostnames: [a.example.com, b.example.com], gateway: {name: public}, listener: https}")

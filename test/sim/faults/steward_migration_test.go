@@ -73,7 +73,7 @@ func migrationAttempts() []scenario {
 			failed, created(theMigration, 0),
 		}},
 		{name: "migration-failure-outlives-its-job", before: running.and(release("fails")), steps: steps{
-			remove(theMigration), failed, mentions("Ready", "its Job is gone"), created(theMigration, 0),
+			remove(theMigration), failed, mentions("Ready", "its Job no longer exists"), created(theMigration, 0),
 			patch(theShop, "spec: {workload: {args: [other]}}"), failed, created(theMigration, 0),
 			tryAgain, failed, created(theMigration, 1),
 		}, found: []string{
@@ -128,7 +128,7 @@ func migrations() []scenario {
 			remove(theDatabase), ready(theShop), created(theMigration, 1), created("Database platform/shop-db", 1),
 		}},
 		{name: "migration-fails", before: running, steps: steps{
-			release("fails"), failed, mentions("Ready", "exit code 3 (Error): see kubectl -n platform logs shop-migration-0"), allRun("1"), says(theShop, "WorkloadReady", "True Ready"),
+			release("fails"), failed, mentions("Ready", "exit code 3 (Error). Check its logs with kubectl -n platform logs shop-migration-0"), allRun("1"), says(theShop, "WorkloadReady", "True Ready"),
 			annotate(theShop, steward.Domain+"/reconcile", "again"), failed, created(theMigration, 2),
 			release("1"), ready(theShop), absent(theMigration), created(theMigration, 2), noEvent("Drift"),
 		}, found: []string{"422 @ K8S delete Job platform/shop-migration #2"}},
@@ -142,7 +142,7 @@ func migrations() []scenario {
 			together(release("fails"), patch(theShop, "spec: {cache: null, queue: null}")), failed,
 			shows(theCache, "{.spec.replicas}", "1"), shows(theQueue, "{.spec.replicas}", "1"), release("2"), ready(theShop), absent(theCache, theQueue),
 		}},
-		{name: "migration-times-out", before: hanging, steps: steps{migrationEnds("Failed", "DeadlineExceeded"), failed, mentions("Ready", "stopped after 1h0m0s"), allRun("1")}},
+		{name: "migration-times-out", before: hanging, steps: steps{migrationEnds("Failed", "DeadlineExceeded"), failed, mentions("Ready", "timed out after 1h0m0s"), allRun("1")}},
 		{name: "migration-cannot-start", before: running, steps: steps{
 			release("unpullable"), says(theShop, "Ready", "False ImagePullFailed"), allRun("1"), release("2"), ready(theShop), allRun("2"),
 		}},

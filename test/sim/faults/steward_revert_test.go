@@ -24,12 +24,13 @@ func reverts() []scenario {
 	second := released().and(release("2"), hang)
 	reverted := second.and(release("1"))
 	failed := says(theShop, "Stalled", "True MigrationFailed")
-	warns := mentions("MigrationReady", "the revert goes ahead")
+	const warning = "the older image is rolled out although its migration exited with an error"
+	warns := mentions("MigrationReady", warning)
 	return []scenario{
 		{name: "revert", before: second, steps: steps{
 			release("1"), allRun("2"),
 			refuses, ready(theShop), allRun("1"), warns, mentions("MigrationReady", "logs job/shop-migration"),
-			mentions("MigrationReady", "kubectl terdut run -n platform shop"), hasEvent("the revert goes ahead"), created(theMigration, 1),
+			mentions("MigrationReady", "kubectl terdut run -n platform shop"), hasEvent(warning), created(theMigration, 1),
 		}},
 		{name: "revert-runs-once", before: reverted.and(refuses), steps: steps{
 			together(tryAgain, setVariable("b")), ready(theShop),

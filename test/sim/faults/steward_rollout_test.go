@@ -80,10 +80,10 @@ func rollouts() []scenario {
 	scaling := "{.spec.replicas} {.spec.strategy.type}"
 	return []scenario{
 		{name: "rollout-fails", before: running.and(patient), steps: steps{
-			release("starting"), says(theShop, "Ready", "False RolloutInProgress"), mentions("Ready", "0 of 1 new pods are ready, beside 1 old"),
+			release("starting"), says(theShop, "Ready", "False RolloutInProgress"), mentions("Ready", "0 of 1 new pods are ready (old pods remaining: 1)"),
 			revisionsAre(2, 1, "1", 1, 1),
 			release("broken"), rolloutFailed, isObserved, allRun("broken"), revisionsAre(3, 1, "1", 1, 1),
-			mentions("Ready", "To return to revision 1: kubectl terdut rollback -n platform application/shop"),
+			mentions("Ready", "To return to revision 1, run kubectl terdut rollback -n platform application/shop"),
 			release("1"), ready(theShop), revisionsAre(4, 4, "1", 1, 0), created(theMigration, 2),
 		}},
 		{name: "rollout-returns", before: running.and(automatic, rememberTemplate), steps: steps{
@@ -130,13 +130,13 @@ func rollouts() []scenario {
 		}},
 		{name: "revisions-without-rights", before: steps{withoutRights}.and(running...), steps: steps{
 			release("fails"), allRun("1"), rollBack(1), rolledBack, allRun("1"),
-			release("2"), ready(theShop), allRun("2"), revisionsAre(3, 3, "2", 1, 0), mentions("WorkloadReady", "no rights for ControllerRevisions"),
+			release("2"), ready(theShop), allRun("2"), revisionsAre(3, 3, "2", 1, 0), mentions("WorkloadReady", "lacks permissions for ControllerRevisions"),
 			rollBack(1), rollbackRefused, allRun("2"), absent(recordOf(1), recordOf(3)),
 		}},
 		{name: "revision-too-large", before: simple, steps: steps{
 			patch(theShop, "spec: {workers: [{name: a}, {name: b}, {name: c}], "+
 				"workload: {env: [{name: A, value: "+strings.Repeat("a", 300_000)+"}]}}"),
-			ready(theShop), mentions("WorkloadReady", "more than 1 MiB"), absent(recordOf(2)),
+			ready(theShop), mentions("WorkloadReady", "larger than 1 MiB"), absent(recordOf(2)),
 		}},
 		{name: "first-job-restarts-nothing", before: simple.and(
 			patch(theShop, "spec: {workload: {files: {/a: b}}}"), rememberTemplate,
@@ -178,7 +178,7 @@ func rollbacks() []scenario {
 			patch(theShop, "spec: {suspended: false}"), rolledBack, allRun("1"),
 		}},
 		{name: "rollback-to-a-deleted-record", before: second, steps: steps{
-			remove(recordOf(1)), rollBack(1), rollbackRefused, mentions("Ready", "it is not recorded"), allRun("2"),
+			remove(recordOf(1)), rollBack(1), rollbackRefused, mentions("Ready", "the revision is not in the revision history"), allRun("2"),
 			release("3"), ready(theShop), allRun("3"),
 		}},
 		{name: "rollback-to-an-unreadable-record", before: second, steps: steps{
@@ -188,13 +188,13 @@ func rollbacks() []scenario {
 			remove(recordOf(1), recordOf(2)), rolledBack, allRun("1"), revisionsAre(2, 1, "1", 0, 1),
 		}},
 		{name: "rollback-to-another-database", before: second.and(remove(theDatabase)), steps: steps{
-			rollBack(1), rollbackRefused, mentions("Ready", "the database that it ran on is gone or was replaced"), allRun("2"),
+			rollBack(1), rollbackRefused, mentions("Ready", "the database that the revision used has been deleted or replaced"), allRun("2"),
 		}},
 		{name: "rollback-to-what-ran-on-another-database", before: released().and(release("fails"), remove(theDatabase)), steps: steps{
-			rollBack(1), rollbackRefused, mentions("Ready", "the database that it ran on is gone or was replaced"),
+			rollBack(1), rollbackRefused, mentions("Ready", "the database that the revision used has been deleted or replaced"),
 			release("2"), ready(theShop), allRun("2"),
 		}},
 		{name: "rollback-without-its-cache", before: released().and(patch(theShop, "spec: {cache: {}}"), patch(theShop, "spec: {cache: null}")),
-			steps: steps{rollBack(2), rollbackRefused, mentions("Ready", "its cache is gone")}},
+			steps: steps{rollBack(2), rollbackRefused, mentions("Ready", "the cache that the revision used no longer exists")}},
 	}
 }

@@ -35,7 +35,7 @@ func routes() []scenario {
 			"annotations: {cert-manager.io/alt-names: a.example.com, cert-manager.io/issuer-name: %s}}}", issuer)
 	}
 	withLogin := routed("shop", "ingressClass: traefik, annotations: {login: staff}")
-	isKept := together(shows(theRoute, "{.kind}", "HTTPRoute"), mentions("RouteReady", "HTTPRoute shop stays as it was"))
+	isKept := together(shows(theRoute, "{.kind}", "HTTPRoute"), mentions("RouteReady", "HTTPRoute shop is kept unchanged"))
 	noAddress := says(theShop, "Ready", "False RouteNotAccepted")
 	forbid := func(kind string) step {
 		return does(func(r *run) error {
@@ -63,15 +63,15 @@ func routes() []scenario {
 				issuedBy("misspelt"), omits("RouteReady", "not renewed"),
 			}},
 		{name: "hostname-of-two-applications", before: start.and(routed("shop", "ingressClass: traefik")), steps: steps{
-			apply(stranger, web), mentions("RouteReady", "another namespace routes a.example.com too"),
-			remove("Application payments/api"), omits("RouteReady", "too"),
-			routed("twin", "ingressClass: misspelt"), omits("RouteReady", "too"),
-			routed("twin", "gateway: {name: public}"), mentions("RouteReady", "Application twin routes a.example.com too"), ready(theShop),
+			apply(stranger, web), mentions("RouteReady", "another namespace also has a route for a.example.com"),
+			remove("Application payments/api"), omits("RouteReady", "also has a route"),
+			routed("twin", "ingressClass: misspelt"), omits("RouteReady", "also has a route"),
+			routed("twin", "gateway: {name: public}"), mentions("RouteReady", "Application twin also has a route for a.example.com"), ready(theShop),
 		}},
 		{name: "route-is-split", before: start.and(routed("shop", byGateway)), steps: steps{
-			routed("api", byGateway+", path: /api"), ready(theShop, theAPI), omits("RouteReady", "too"),
+			routed("api", byGateway+", path: /api"), ready(theShop, theAPI), omits("RouteReady", "also has a route"),
 			shows(theAPI, "{.status.url}", "https://a.example.com/api"),
-			routed("api", byGateway), mentions("RouteReady", "Application api routes a.example.com too"),
+			routed("api", byGateway), mentions("RouteReady", "Application api also has a route for a.example.com"),
 		}},
 		{name: "path-waits-for-its-successor", before: start.and(routed("shop", byGateway)), steps: steps{
 			routed("api", "ingressClass: misspelt"), change("path: /shop"),
@@ -79,16 +79,16 @@ func routes() []scenario {
 			routed("api", "ingressClass: traefik"), later(time.Minute), shows(theRoute, paths, "/shop"), ready(theShop, theAPI),
 		}},
 		{name: "protection-is-not-checked", before: start.and(routed("shop", byGateway)), steps: steps{
-			mentions("RouteReady", "has accepted the route for a.example.com"), omits("RouteReady", "not checked"),
-			change(filter("missing")), ready(theShop), mentions("RouteReady", "spec.route.filters are not checked"),
+			mentions("RouteReady", "has accepted the route for a.example.com"), omits("RouteReady", "cannot verify"),
+			change(filter("missing")), ready(theShop), mentions("RouteReady", "cannot verify spec.route.filters"),
 			change("gateway: null, filters: null, ingressClass: traefik, annotations: {login: staff}"),
-			ready(theShop), mentions("RouteReady", "spec.route.annotations are not checked"), omits("RouteReady", "warning"),
+			ready(theShop), mentions("RouteReady", "cannot verify spec.route.annotations"), omits("RouteReady", "warning"),
 		}},
 		{name: "kept-filter-ends-without-its-release", before: start.and(routed("shop", byGateway+", "+filter("login"))), steps: steps{
 			patch(theShop, "spec: {workload: {image: 'example.com/shop:broken'}, route: {filters: null}}"),
-			rollBack(1), rolledBack, shows(theRoute, filters, "login"), mentions("RouteReady", "put Middleware login back too"),
+			rollBack(1), rolledBack, shows(theRoute, filters, "login"), mentions("RouteReady", "restore Middleware login too"),
 			release("1"), ready(theShop), shows(theRoute, filters, ""),
-			hasEvent("the route loses Middleware login, although revision 2 has not served"),
+			hasEvent("the route loses Middleware login, although the release of revision 2 has not succeeded"),
 		}},
 		{name: "stalled-route-keeps-its-filters", before: start.and(routed("shop", byGateway+", "+filter("office"))), steps: steps{
 			change("hostnames: [a.example.com, b.example.com], ingressClass: traefik, " + filter("login")),
@@ -115,7 +115,7 @@ func routes() []scenario {
 			certified("*.example.com"), omits("RouteReady", "lacks"),
 		}},
 		{name: "ingress-without-rights", before: start.and(together(forbid("Ingress"), restart), routed("shop", "gateway: {name: public}")), steps: steps{
-			ready(theShop), change("gateway: null, ingressClass: traefik"), mentions("Ready", "the operator has no rights for this kind"),
+			ready(theShop), change("gateway: null, ingressClass: traefik"), mentions("Ready", "the operator lacks permissions for this kind"),
 			says(theShop, "WorkloadReady", "True Ready"), shows(theRoute, "{.kind}", "HTTPRoute"), absent(theIngress),
 			forbid(""), ready(theShop), absent(theRoute),
 		}},

@@ -15,7 +15,7 @@ func volumes() []scenario {
 		}},
 		{name: "volume-only-grows", before: start, steps: steps{
 			patch(theShop, "spec: {volume: {storage: 5Gi}}"), patch(theShop, "spec: {volume: {storage: 1Gi}}"),
-			shows(theVolume, "{.spec.resources.requests.storage}", "5Gi"), mentions("VolumeReady", "keeps its 5Gi"), noEvent("Drift"),
+			shows(theVolume, "{.spec.resources.requests.storage}", "5Gi"), mentions("VolumeReady", "stays at 5Gi"), noEvent("Drift"),
 		}},
 		{name: "volume-name-taken", before: start[:1].and(apply("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: shop-data, namespace: platform}}")), steps: steps{
 			deploy, says(theShop, "Ready", "False NameConflict"), absent(thePods),

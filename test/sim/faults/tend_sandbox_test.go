@@ -50,7 +50,7 @@ func sandboxes() []scenario {
 		), steps: steps{
 			remove("AppClass sandbox"), says(theBox, "CostKnown", "False ClassNotFound"),
 			shows(theBox, `{.status.conditions[?(@.type=="Running")].message}`,
-				"the sandbox is not suspended; on 2100-01-01 00:00 UTC it expires, which stops its pods and keeps its volumes"),
+				"the sandbox is not suspended; it expires on 2100-01-01 00:00 UTC, which stops its pods but keeps its volumes"),
 		}},
 		{name: "sandbox-access-while-blocked", before: kept.and(
 			together(remove("LimitRange tend-app-box/tend-caps"), apply(foreignLimits)),

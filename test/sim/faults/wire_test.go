@@ -36,58 +36,61 @@ func TestWrongAssumptions(t *testing.T) {
 		_, _ = io.WriteString(w, "<html>")
 	}
 	noRoute := func(w http.ResponseWriter, r *http.Request, _ http.Handler) { http.NotFound(w, r) }
+	const noEffect = " had no effect"
 	for name, c := range map[string]struct {
 		route  string
 		fault  refserver.Fault
 		object string
 		says   string
+		// afterRequest follows the request in the message, so that a longer path does not match.
+		afterRequest string
 	}{
 		"key has another name": {
 			wire.CreateIntegration, inAnswer(at(wire.CreatedIntegrationKey, renamed)),
-			theirSource, strconv.Quote(wire.CreatedIntegrationKey),
+			theirSource, strconv.Quote(wire.CreatedIntegrationKey), ":",
 		},
 		"url has another name": {
 			wire.CreateIntegration, inAnswer(at(wire.CreatedIntegrationURL, renamed)),
-			theirSource, strconv.Quote(wire.CreatedIntegrationURL),
+			theirSource, strconv.Quote(wire.CreatedIntegrationURL), ":",
 		},
 		"levels are ignored": {
 			wire.PutEscalation, inRequest(at(wire.EscalationPolicyLevels, dropped)),
-			theirRule, strconv.Quote(wire.EscalationPolicyLevels),
+			theirRule, strconv.Quote(wire.EscalationPolicyLevels), noEffect,
 		},
 		"groups are ignored": {
 			wire.SetTeamOIDCGroups, inRequest(at(wire.OIDCGroupsMemberGroup, dropped)),
-			theirTeam, strconv.Quote(wire.TeamMemberGroup),
+			theirTeam, strconv.Quote(wire.TeamMemberGroup), noEffect,
 		},
 		"another matcher": {
 			wire.CreateDeadmanSwitch, inRequest(at(wire.DeadmanSwitchRequestMatcher, setTo("a=b"))),
-			theirSwitch, strconv.Quote(wire.DeadmanSwitchMatcher),
+			theirSwitch, strconv.Quote(wire.DeadmanSwitchMatcher), noEffect,
 		},
 		"another timeout": {
 			wire.CreateDeadmanSwitch, inRequest(at(wire.DeadmanSwitchRequestTimeout, setTo("1h"))),
-			theirSwitch, strconv.Quote(wire.DeadmanSwitchTimeout),
+			theirSwitch, strconv.Quote(wire.DeadmanSwitchTimeout), noEffect,
 		},
 		"bootstrap key is nested": {
 			wire.Bootstrap, inAnswer(at(wire.BootstrapResultKey, nested)),
-			theServer, strconv.Quote(wire.BootstrapResultKey),
+			theServer, strconv.Quote(wire.BootstrapResultKey), ":",
 		},
 		"a new key is nested": {
 			wire.CreateServiceAccount, inAnswer(at(accountKey, nested)),
-			theServer, strconv.Quote(accountKey),
+			theServer, strconv.Quote(accountKey), ":",
 		},
 		"accounts have no team": {
 			wire.CreateServiceAccount, inRequest(at(wire.CreateServiceAccountRequestTeamID, dropped)),
-			theirTeam, strconv.Quote(wire.CreatedServiceAccountTeamID),
+			theirTeam, strconv.Quote(wire.CreatedServiceAccountTeamID), noEffect,
 		},
-		"no route, as text":   {wire.CreateDeadmanSwitch, noRoute, theirSwitch, "route"},
-		"no route, as a page": {wire.ListIntegrations, page, theirSource, "route"},
-		"no route, as JSON":   {wire.PutEscalation, refserver.JSONError(http.StatusNotFound, "no"), theirRule, "404"},
-		"204 without effect":  {"PUT /api/teams/{teamID}", ignored, theirTeam, `"name"`},
-		"204 to a PATCH, too": {wire.RenameIntegration, ignored, theirSource, strconv.Quote(wire.IntegrationName)},
+		"no route, as text":   {wire.CreateDeadmanSwitch, noRoute, theirSwitch, "route", ":"},
+		"no route, as a page": {wire.ListIntegrations, page, theirSource, "route", ":"},
+		"no route, as JSON":   {wire.PutEscalation, refserver.JSONError(http.StatusNotFound, "no"), theirRule, "404", ":"},
+		"204 without effect":  {"PUT /api/teams/{teamID}", ignored, theirTeam, `"name"`, noEffect},
+		"204 to a PATCH, too": {wire.RenameIntegration, ignored, theirSource, strconv.Quote(wire.IntegrationName), noEffect},
 	} {
 		t.Run(name, func(t *testing.T) {
 			request := wire.Masked(c.route)
 			meet(t, everything, onRoute(c.route, c.fault),
-				says(c.object, "Ready", "Unknown UnexpectedAnswer", "False UnexpectedAnswer"), explains(c.object, request+":", c.says))
+				says(c.object, "Ready", "Unknown UnexpectedAnswer", "False UnexpectedAnswer"), explains(c.object, request+c.afterRequest, c.says))
 		})
 	}
 }
