@@ -61,7 +61,7 @@ func TestPauseNotHeld(t *testing.T) {
 	w.synced(w.box)
 	outside := w.synced("default")
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
-	w.AwaitCondition(w.app, "Ready", "False PauseNotHeld: Argo CD Application default syncs")
+	w.AwaitCondition(w.app, "Ready", "False PauseNotHeld: Argo CD Application default automatically syncs")
 	w.AwaitCondition(w.app, "Running", "False Requested")
 	w.Delete(outside)
 	w.AwaitCondition(w.app, "Ready", "True Suspended")
