@@ -43,7 +43,7 @@ func TestUnreadableNamespacesAreSkipped(t *testing.T) {
 	g.Expect(watchErrors.DeleteLabelValues("v1alpha1.Application")).To(BeTrue(), "the alert needs the metric")
 
 	g.Expect(newNamespaceCheck(failures).Split(t.Context())).To(BeEmpty(), "the whole cluster")
-	g.Expect(newNamespaceCheck(failures, "lost").Split(t.Context())).Error().To(MatchError(HavePrefix("no namespace is left")))
+	g.Expect(newNamespaceCheck(failures, "lost").Split(t.Context())).Error().To(MatchError(HavePrefix("none of the configured namespaces")))
 	g.Expect(newNamespaceCheck(failures, "a", "down").Split(t.Context())).Error().To(MatchError(errDown))
 }
 

@@ -57,7 +57,7 @@ func (p *plugin) export() *cobra.Command {
 			}
 			p.stopWaiting()
 			p.warn("if the server's API differs from what the operator expects, adopting its teams can erase their " +
-				"groups and timeouts. Before you apply the manifests, run kubectl terdut check-server --url " + address)
+				"OIDC groups and timeouts. Before you apply the manifests, run kubectl terdut check-server --url " + address)
 			if p.overrides.Context.Namespace == "" {
 				p.warn("the manifests use the namespace \"default\". Use --namespace to choose a different one")
 			}

@@ -29,7 +29,7 @@ func (in *input) addFlags(flags *pflag.FlagSet) {
 
 func (in *input) addStrictFlag(flags *pflag.FlagSet) {
 	const usage = "fail on warnings about the YAML, such as a duplicate key. --strict=all also fails on mistakes in " +
-		"the spec, and on risks to data or protection"
+		"the spec, and on changes that could lose data or remove a safeguard"
 	flags.BoolFunc("strict", usage, func(value string) error {
 		isSet, err := strconv.ParseBool(value)
 		in.strictAll = value == "all"

@@ -42,8 +42,8 @@ func (p *plugin) logs() *cobra.Command {
 	flags.StringSliceVar(&options.Processes, "process", nil,
 		"show only these processes: workload, migration, the name of a worker or job, or run for one-off commands")
 	flags.BoolVarP(&options.Previous, "previous", "p", false, "print the logs from before each container's last restart")
-	flags.Int64Var(&options.Tail, "tail", 100, "number of recent lines per container; all lines if -1, or if only "+
-		"--since is set")
+	flags.Int64Var(&options.Tail, "tail", 100, "number of recent lines to show per container, or -1 for all. With "+
+		"--since, the default is all lines")
 	flags.DurationVar(&options.Since, "since", 0, "show only lines newer than this duration, such as 10m")
 	flags.BoolVar(&options.Timestamps, "timestamps", false, "print the time of each line")
 	// Registration cannot fail, because the flag exists.

@@ -29,11 +29,14 @@ func (p *plugin) rollback() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "rollback APPLICATION", Args: rollbackArguments, ValidArgsFunction: p.completeKinds(resource.Application),
 		Short: "Roll an Application back to an earlier revision, without changing its spec",
-		Long: "Run an earlier revision of the Application until its spec changes to a different revision. A rollback does not\n" +
-			"run a migration or change any data. Without --to, the target is the revision that most recently served traffic,\n" +
-			"among those older than the current spec. To list the revisions, run kubectl terdut history.\n" +
+		Long: "Run an earlier revision of the Application. The rollback lasts until a change to the spec creates a " +
+			"different\n" +
+			"revision. It does not run a migration or change any data.\n" +
+			"Without --to, the target is the earlier revision that most recently served traffic.\n" +
+			"To list the revisions, run kubectl terdut history.\n" +
 			"To return to a revision that uses a different database, you must select it with --to.\n" +
-			"With --wait, the command waits until the workload and all workers run the target, and fails if they cannot.",
+			"With --wait, the command waits until the workload and all workers run the target, and fails if they " +
+			"cannot.",
 		Example: `  # Roll back to the previous revision that served traffic
   kubectl terdut rollback shop -n payments
 
@@ -87,7 +90,7 @@ func (p *plugin) rollback() *cobra.Command {
 		"describes again")
 	cmd.Flags().BoolVar(&waits, "wait", false, "wait until the workload and all workers run the target revision")
 	cmd.Flags().DurationVar(&timeout, "timeout", time.Minute,
-		"time to wait for the operator to respond, and with --wait also for the pods; if not set, --wait allows the "+
+		"maximum time to wait for the operator to respond. If set, it also limits --wait, which otherwise gives the "+
 			"pods 10m")
 	cmd.MarkFlagsMutuallyExclusive("wait", "cancel")
 	cmd.MarkFlagsMutuallyExclusive("to", "cancel")

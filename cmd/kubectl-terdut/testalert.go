@@ -72,6 +72,7 @@ func (p *plugin) testAlert() *cobra.Command {
 		"wait until terdut-server has notified someone; without onCall.teamRef, until the alert rule exists")
 	cmd.Flags().DurationVar(&timeout, "timeout", 6*time.Minute, "maximum time for --wait")
 	cmd.Flags().BoolVar(&force, "force", false,
-		"send the alert even if the team reports NobodyToPage, or no Prometheus or Alertmanager appears to select the Application")
+		"send the alert even if it is unlikely to arrive, because the team reports NobodyToPage or because no "+
+			"Prometheus or Alertmanager appears to monitor the Application")
 	return cmd
 }

@@ -480,7 +480,7 @@ func (w *world) reconcile(obj *thing) {
 			err = writer.RemoveFinalizer(ctx)
 		}
 	}
-	if _, err = writer.Finish(ctx, err, good...); err != nil && strings.Contains(err.Error(), "does not reach the desired state") {
+	if _, err = writer.Finish(ctx, err, good...); err != nil && strings.Contains(err.Error(), "still differs from its desired state") {
 		w.t.Error(err)
 	}
 	if w.crashed { // a new process

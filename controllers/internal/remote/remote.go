@@ -74,7 +74,7 @@ func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind
 
 // errUnsettled is the cause of the error that is returned when a reconcile reaches maxSteps. Giving that error a cause
 // ensures that it is retried with backoff.
-var errUnsettled = errors.New("the object does not reach the desired state")
+var errUnsettled = errors.New("the object still differs from its desired state after several updates")
 
 // converge runs one step at a time until there is nothing left to do on terdut-server. It returns an error if that
 // takes maxSteps steps or more.

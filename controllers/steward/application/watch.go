@@ -196,7 +196,7 @@ func (r *Reconciler) applicationsInNamespace(ctx context.Context, o client.Objec
 func (r *Reconciler) listRequests(ctx context.Context, namespace string, options ...client.ListOption) (requests []reconcile.Request) {
 	apps := &v1alpha1.ApplicationList{}
 	if err := r.Client.List(ctx, apps, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...); err != nil {
-		logf.FromContext(ctx).Error(err, "find the Applications that a change concerns")
+		logf.FromContext(ctx).Error(err, "list the Applications that are affected by a change")
 	}
 	for i := range apps.Items {
 		requests = append(requests, live.RequestsFor(namespace, apps.Items[i].Name)...)

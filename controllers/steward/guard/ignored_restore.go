@@ -38,11 +38,11 @@ func CutoverWithoutRestore(app *v1alpha1.Application, snap *live.Snapshot) *stat
 		return spec.Progressing("%s to be deleted, so that it can be restored", database.Ref)
 	}
 	return status.Stalled("", v1alpha1.ReasonRestoreIgnored,
-		"spec.database.restore would be ignored because %s already exists with other data, so the service keeps "+
-			"using the database of Secret %s. To return to the old data, remove spec.database.restore. To restore "+
-			"instead, stop the writers, back up the database that they use, and specify that backup. Then, once no "+
-			"other Application uses the old data, ask the platform team to delete it: "+
-			"kubectl -n %s delete clusters.postgresql.cnpg.io %s",
+		"spec.database.restore would be ignored because %s already exists and contains older data, so the service "+
+			"keeps using the database of Secret %s. To return to that older data, remove spec.database.restore. To "+
+			"restore instead, stop the writers, back up the database that is in use, and specify that backup. Then, "+
+			"once no other Application uses the older data, ask the platform team to delete it: kubectl -n %s delete "+
+			"clusters.postgresql.cnpg.io %s",
 		database.Ref, current, app.Namespace, database.Name)
 }
 

@@ -58,7 +58,7 @@ func LostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		advice = fmt.Sprintf("To restore the backup from %s, set spec.volume.restore: {repository: %s}. %s",
 			last.LastSuccessfulBackup.UTC().Format(time.RFC3339), last.Repository, advice)
 	case last.PreviousRepository != "":
-		advice = fmt.Sprintf("It has no known backup. To restore an older one from the last repository with backups, "+
+		advice = fmt.Sprintf("Its current repository has no known backup. To restore from its previous repository, "+
 			"set spec.volume.restore: {repository: %s}. %s. %s",
 			last.PreviousRepository, spec.EarlierFolderAdvice, advice)
 	}
@@ -78,8 +78,8 @@ func LostDatabase(app *v1alpha1.Application, snap *live.Snapshot) *status.Error 
 	case uid == "", DatabaseSource(app, snap) != nil:
 		return nil
 	case last.LastSuccessfulBackup == nil && last.PreviousArchive != "":
-		return dataLost(app, s, uid, fmt.Sprintf("It has no known backup%s. To restore an older one from the last "+
-			"archive with backups, set spec.database.restore: {archive: %s}. %s",
+		return dataLost(app, s, uid, fmt.Sprintf("It has no known backup%s. To restore from its previous archive "+
+			"instead, set spec.database.restore: {archive: %s}. %s",
 			inArchive(last.Archive), last.PreviousArchive, spec.EarlierFolderAdvice))
 	case last.Archive == "":
 		return dataLost(app, s, uid, "It had no backups. If an older archive exists, you can name it in "+

@@ -27,11 +27,11 @@ func TestLostDataNamesTheWayBack(t *testing.T) {
 		{"database", "", "It had no backups"},
 		{"database", "archive: a", "Try setting spec.database.restore: {archive: a}, or name an older archive"},
 		{"database", "archive: a, previousArchive: b",
-			"an older one from the last archive with backups, set spec.database.restore: {archive: b}. " + spec.EarlierFolderAdvice},
+			"from its previous archive instead, set spec.database.restore: {archive: b}. " + spec.EarlierFolderAdvice},
 		{"database", "archive: a" + backedUp, "To restore it, set spec.database.restore: {archive: a}"},
 		{"volume", "", "empty volume. To use a snapshot"},
 		{"volume", "previousRepository: b",
-			"an older one from the last repository with backups, set spec.volume.restore: {repository: b}. " + spec.EarlierFolderAdvice},
+			"from its previous repository, set spec.volume.restore: {repository: b}. " + spec.EarlierFolderAdvice},
 		{"volume", "repository: a" + backedUp, "from 2026-01-01T00:00:00Z, set spec.volume.restore: {repository: a}"},
 	} {
 		f := stewardtest.New(t, c.block+": {}")

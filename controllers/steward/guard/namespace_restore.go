@@ -57,8 +57,8 @@ func AwaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.
 	}
 	until := app.CreationTimestamp.Add(savedSecretsWait).UTC().Format(time.RFC3339)
 	problem := status.Waiting("", v1alpha1.ReasonDataNotRestored,
-		"%s will not be created before %s, because the Application appears to be restored from a backup or copied "+
-			"from one that has run. Restore the Secret from the backup, or wait",
+		"%s will not be created before %s, because the Application appears to be restored from a backup, or copied "+
+			"from an existing Application. Restore the Secret from the backup, or wait",
 		ref, until)
 	problem.After = savedObjectsInterval
 	return problem
@@ -101,7 +101,8 @@ func AwaitSavedData(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataS
 // signOfRestore looks for evidence that a backup tool is about to restore a missing data service. It returns a problem
 // that describes the evidence, or nil if there is none.
 func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
-	const looksRestored = "the Application appears to be restored from a backup or copied from one that has run"
+	const looksRestored = "the Application appears to be restored from a backup, or copied from an existing " +
+		"Application"
 	saved := snap.Saved
 	isDatabase := s.Kind == kinds.Cluster
 	isVolume := s.Ref == spec.Volume(app).Ref

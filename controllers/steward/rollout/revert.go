@@ -55,6 +55,6 @@ func (choice *Choice) HowToSkipMigration(app *v1alpha1.Application, snap *live.S
 		return ""
 	}
 	return fmt.Sprintf(". This image has run successfully before. If it works with the current schema, you can roll "+
-		"back to it without a migration by running kubectl terdut rollback -n %s application/%s --to %d",
+		"back to it, which skips the migration: kubectl terdut rollback -n %s application/%s --to %d",
 		app.Namespace, app.Name, targetRevision)
 }

@@ -28,7 +28,8 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 		"comma-separated annotation keys that Applications may set in route.annotations. Empty allows none")
 	flags.Var(&s.Peers, "steward-peer", peersUsage)
 	flags.StringVar(&s.WaitImage, "steward-wait-image", "",
-		"the operator's image. Migrations and jobs run it first, to wait until NetworkPolicies admit them. Empty disables the wait")
+		"the operator's image, used for an init container that delays migrations and jobs until NetworkPolicies admit "+
+			"their pods. Empty disables the wait")
 	flags.StringVar(&s.ImageCatalog, "steward-image-catalog", "",
 		"ClusterImageCatalog of PostgreSQL images. Empty means CloudNativePG's images")
 	flags.StringVar(&s.CacheImage, "steward-cache-image", "",

@@ -22,5 +22,5 @@ func IsFolderOf(namespace, folder string) bool {
 
 // EarlierFolderAdvice is appended to every message that suggests restoring from a previous WAL archive or restic
 // repository. The advice is needed because the status does not record which bucket and path contain that folder.
-const EarlierFolderAdvice = "An earlier folder can only be restored from the current backup location. If the backups " +
-	"have moved to another bucket or path, first ask the platform team to copy the folder there"
+const EarlierFolderAdvice = "Restores only read from the current backup location. If the backups have moved to " +
+	"another bucket or path, first ask the platform team to copy the backup folder there"

@@ -123,7 +123,7 @@ func (w *Watches) Requeue(ctx context.Context, team types.NamespacedName) {
 func (w *Watches) find(ctx context.Context, kind record.Resource, options ...client.ListOption) (requests []reconcile.Request) {
 	resources, err := record.List(ctx, w.Cache, kind, options...)
 	if err != nil {
-		logf.FromContext(ctx).Error(err, "find the resources that a change concerns")
+		logf.FromContext(ctx).Error(err, "list the resources that are affected by a change")
 	}
 	for _, resource := range resources {
 		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(resource)})

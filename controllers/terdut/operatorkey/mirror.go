@@ -119,8 +119,8 @@ func (k *Keeper) withdraw(
 		return nil
 	}
 	if slices.ContainsFunc(surplus, func(one *corev1.Secret) bool { return secrets.Key(one) == ring.key }) {
-		return k.renew(ctx, w, server, ring, 0, "a namespace that had a copy of the previous key is no longer "+
-			"entitled to it")
+		return k.renew(ctx, w, server, ring, 0, "the previous key was copied to a namespace that must no longer have "+
+			"access")
 	}
 	ring.endGrace(k.Now())
 	return k.write(ctx, server, ring)

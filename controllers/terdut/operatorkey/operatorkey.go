@@ -253,9 +253,9 @@ func cannotBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Time
 		return e
 	}
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonBootstrapKeyLost,
-		"the response to the operator's bootstrap request at %s was lost, and it contained the only copy of the "+
-			"first administrator's API key. If the database is new, empty it. Otherwise set %s to a Secret with an "+
-			"administrator's API key",
+		"the response to the operator's bootstrap request at %s was lost, and it contained the only copy of the first "+
+			"administrator's API key. If the database has no data worth keeping, empty it so that the operator can "+
+			"bootstrap again. Otherwise set %s to a Secret with an administrator's API key",
 		ring.attempt, field)
 }
 

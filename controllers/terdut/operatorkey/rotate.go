@@ -59,7 +59,7 @@ func (k *Keeper) renew(
 // its maximum age later, due schedules a reconcile for that time.
 func (k *Keeper) due(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) string {
 	if ring.source == sourceBootstrap {
-		return "the first administrator's key cannot be revoked later, so the operator created a separate key for itself"
+		return "the operator cannot revoke the first administrator's key, so it switched to a key that it can rotate"
 	}
 	if token := v1alpha1.Token(server, v1alpha1.AnnotationRotate); token != "" && token != ring.rotated {
 		return "the rotate annotation requested a rotation"

@@ -137,8 +137,9 @@ func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server 
 		w.RequeueAfter(time.Minute)
 		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
 			"the deletion is waiting because the server is still used by %s (%s). The server keeps running until you "+
-				"delete its TerdutTeams. If you deleted the TerdutServer by mistake, set the annotation %s=true and "+
-				"then apply the TerdutServer again. This keeps the teams, the data and the API key",
+				"delete its TerdutTeams. If you deleted the TerdutServer by mistake, set the annotation %s=true to "+
+				"finish the deletion, and then apply the TerdutServer again. This keeps the teams, the data and the "+
+				"API key",
 			status.Count(len(teams), "TerdutTeam", "TerdutTeams"), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
 	}
 	// Namespaces that the operator cannot read may still contain teams, so the deletion waits. It does not wait if the

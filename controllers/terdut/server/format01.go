@@ -51,8 +51,8 @@ func takeOver(
 ) (taken bool, err error) {
 	what, err := batch.TakeOver(ctx, child, seen)
 	if what != "" {
-		w.Event(v1alpha1.EventTakenOver, "took over %s. Do not uninstall that Helm release. Instead, delete the "+
-			"Secrets in which Helm stores the release", what)
+		w.Event(v1alpha1.EventTakenOver, "took over %s. Do not uninstall that Helm release. To remove it from Helm "+
+			"safely, delete the Secrets in which Helm stores the release", what)
 	}
 	return what != "", err
 }

@@ -131,7 +131,7 @@ func (r *Reconciler) serversOfCluster(ctx context.Context, cluster client.Object
 func (r *Reconciler) servers(ctx context.Context, options ...client.ListOption) (requests []reconcile.Request) {
 	list := &v1alpha1.TerdutServerList{}
 	if err := r.Client.List(ctx, list, options...); err != nil {
-		logf.FromContext(ctx).Error(err, "find the TerdutServers that a change concerns")
+		logf.FromContext(ctx).Error(err, "list the TerdutServers that are affected by a change")
 	}
 	for i := range list.Items {
 		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})

@@ -58,7 +58,8 @@ func (e *undeletableError) notRevoked() error {
 func (e *undeletableError) notReplaced(team *v1alpha1.TerdutTeam) error {
 	if ptr.Deref(e.account.TeamID, 0) != teamID(team) {
 		return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-			"the team does not receive an API key because %v, and that account may have access to other teams. "+
+			"the team does not receive an API key because %v. That account is not reused because it may have access "+
+				"to other teams. "+
 				status.CheckServer, e).Because(e)
 	}
 	return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,

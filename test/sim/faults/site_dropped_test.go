@@ -22,7 +22,7 @@ func TestSiteDropped(t *testing.T) {
 		plugins     = "{.spec.plugins[*].parameters.barmanObjectName}"
 		repository  = `{..env[?(@.name=="RESTIC_REPOSITORY")].value}`
 		storeAlerts = `{..rules[?(@.alert=="DatabaseBackupTooOld")].alert} {..rules[?(@.alert=="VolumeBackupTooOld")].alert}`
-		endOfVolume = "Warning SpecWarning: the volume is no longer backed up because"
+		endOfVolume = "Warning SpecWarning: the volume is no longer backed up. The Secret or ObjectStore"
 		endOfData   = "Warning SpecWarning: the database is no longer backed up, because"
 	)
 	start := steps{together(backupNamespace(), restartWithout()), application("shop", siteWorkload+siteData), firstSnapshot, isBackedUp}

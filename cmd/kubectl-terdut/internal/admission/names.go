@@ -36,14 +36,15 @@ var effects = []struct{ suffix, text string }{
 
 // prometheusKeys maps the keys of a pasted Prometheus rule to advice for an entry of spec.observability.alerts.
 var prometheusKeys = map[string]string{
-	"alert":           "use the name field instead",
-	"annotations":     "write summary and description directly in the alert, and put links into description",
-	"labels":          "the operator sets the labels, so remove them. For critical severity, set urgent: true",
-	"severity":        "for critical severity, set urgent: true. All other alerts are warnings",
-	"runbook_url":     "put the link into description",
-	"keep_firing_for": "remove it, or use a longer range in expr to keep the alert firing",
-	"record":          "recording rules are not supported: use the recorded expression in the alert's expr",
-	"rules":           "rule groups are not supported: list each rule directly under alerts",
+	"alert":       "use the name field instead",
+	"annotations": "write summary and description directly in the alert, and put links into description",
+	"labels":      "the operator sets the labels, so remove them. For critical severity, set urgent: true",
+	"severity":    "for critical severity, set urgent: true. All other alerts are warnings",
+	"runbook_url": "put the link into description",
+	"keep_firing_for": "this setting is not supported, so remove it. To keep the alert firing for longer, use a " +
+		"longer range in expr",
+	"record": "recording rules are not supported: use the recorded expression in the alert's expr",
+	"rules":  "rule groups are not supported: list each rule directly under alerts",
 }
 
 // unknownField returns the advice for a field that the schema of the enclosing object does not declare. It suggests

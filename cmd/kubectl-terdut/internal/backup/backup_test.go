@@ -217,6 +217,6 @@ func TestListNamesTheFolderBeforeAMove(t *testing.T) {
 	app := newShop(t)
 	app.Status.Database = &steward.DatabaseStatus{Archive: "after-the-move", PreviousArchive: "before-the-move"}
 	NewWithT(t).Expect(List(app, database.Usage{}).Text()).To(And(
-		MatchRegexp(`before-the-move +earlier +- +-`), ContainSubstring("lacks all later data"),
-		ContainSubstring("only be restored from the current backup location")))
+		MatchRegexp(`before-the-move +earlier +- +-`), ContainSubstring("without the data written since"),
+		ContainSubstring("only read from the current backup location")))
 }

@@ -146,7 +146,8 @@ func (c *Catalog) Text() string {
 	}
 	switch {
 	case c.offersEarlierFolder():
-		sections = append(sections, c.Latest.text("from an earlier backup folder, which lacks all later data"))
+		sections = append(sections, c.Latest.text("from an earlier backup folder, without the data written since that "+
+			"folder was last used"))
 	case c.Latest != nil && database.IsReferenced(c.app):
 		sections = append(sections, c.Latest.text("the latest backed-up files"))
 	case c.Latest != nil:
@@ -232,7 +233,7 @@ func otherDatabase(app *steward.Application, usage database.Usage, flags string)
 	case database.IsReferenced(app):
 		return note + ". That database is not managed by any Application, so this command does not cover it"
 	}
-	return note + ". This command covers only the wanted database, which is the one that the spec selects"
+	return note + ". This command covers only the database that the spec selects"
 }
 
 func (c *Catalog) table() string {

@@ -30,7 +30,8 @@ func (s *cluster) unavailable() []Finding {
 				"have no effect", command})
 		case !o.IsRolledOut():
 			problem := fmt.Sprintf("the operator's rollout has not finished, so old pods are running with the new "+
-				"RBAC roles. Check that the image %s was pushed and can start",
+				"RBAC roles, which may not grant the permissions they need. Check that the image %s was pushed and "+
+				"can start",
 				o.Image())
 			out = append(out, Finding{o.Key(), problem, command})
 		}

@@ -44,9 +44,9 @@ func (s *cluster) selinux() []Finding {
 	if !s.hasBottlerocket {
 		return nil
 	}
-	const problem = "the cluster has Bottlerocket nodes, where SELinux lets a backup or a second pod lock a workload " +
-		"out of its volume. Set the chart value modules.steward.site.selinux, or the --steward-selinux flag. See " +
-		"docs/operate/clouds.md"
+	const problem = "the cluster has Bottlerocket nodes, where SELinux can deny a workload access to its volume after " +
+		"a backup or a second pod has mounted it. Set the chart value modules.steward.site.selinux, or the " +
+		"--steward-selinux flag. See docs/operate/clouds.md"
 	var out []Finding
 	for _, o := range s.operatorsWithoutSELinux() {
 		out = append(out, Finding{o.Key(), problem, "kubectl get nodes -o wide" + forPlatform})

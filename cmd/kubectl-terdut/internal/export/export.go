@@ -211,7 +211,8 @@ func (e *Exporter) warnings() []string {
 	var out []string
 	if len(e.out) > 0 {
 		out = append(out, "the manifests set deletionPolicy: Orphan, so deleting a resource leaves its object active "+
-			"on the server. If the object should be deleted too, remove these lines once all resources are Ready")
+			"on the server. To have the object deleted too, remove the deletionPolicy lines once all resources are "+
+			"Ready")
 	}
 	if len(e.unknown) > 0 {
 		out = append(out, fmt.Sprintf("the server returned properties that this plugin version does not recognize: "+

@@ -143,7 +143,8 @@ func (p *process) notes(field string, parent *process) []warning.Warning {
 	}
 	if p.extendsCommandLine(parent) {
 		notes = append(notes, warning.Hint("%s.args are appended to the full command line in spec.workload.command, "+
-			"so the workload's program runs. To run a different program, set command instead of args", field))
+			"so this process runs the same program as the workload. To run a different program, set command instead "+
+			"of args", field))
 	}
 	for _, v := range p.Env {
 		if strings.Contains(deliberateEscapes.Replace(v.Value), "$$") {

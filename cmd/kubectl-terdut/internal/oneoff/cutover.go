@@ -36,12 +36,12 @@ func (r *Runner) checkCutover(ctx context.Context, kind string) error {
 	case !spec.IsCutover(podSecret, specSecret):
 		return nil
 	case kind == "run":
-		r.Status.Say("The command uses the database of Secret %s, like the pods of %s. The spec selects a different "+
-			"database, in Secret %s.",
+		r.Status.Say("The command connects to the database in Secret %s, which the pods of %s currently use. The spec "+
+			"selects a different database, in Secret %s.",
 			podSecret, app.Name, specSecret)
 	default:
-		r.Status.Say("Connecting to the database of Secret %s, which the spec selects. The pods of %s use a "+
-			"different database, in Secret %s.",
+		r.Status.Say("Connecting to the database that the spec selects (Secret %s). The pods of %s use a different "+
+			"database, in Secret %s.",
 			specSecret, app.Name, podSecret)
 	}
 	return nil

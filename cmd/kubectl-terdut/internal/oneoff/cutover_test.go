@@ -36,11 +36,11 @@ func TestCommandsDuringASwitch(t *testing.T) {
 		w.Expect(w.runner.PSQL(ctx, Database{}, false)).To(isRefused)
 		w.Expect(w.jobs()).To(BeEmpty())
 		w.Expect(w.runner.Dump(ctx, Database{}, false)).To(Succeed())
-		w.Expect(w.status.String()).To(ContainSubstring("Secret shop-db-app, which the spec selects. The pods of shop use a different database, in Secret old."))
+		w.Expect(w.status.String()).To(ContainSubstring("the spec selects (Secret shop-db-app). The pods of shop use a different database, in Secret old."))
 
 		workload.Annotations[spec.AnnotationOldDatabase] = "older" // a pod has stayed behind in an earlier switch
 		w.Expect(w.Update(ctx, workload)).To(Succeed())
 		w.Expect(w.runner.Run(ctx, Command{Args: []string{"true"}, Detach: true})).To(Succeed())
-		w.Expect(w.status.String()).To(ContainSubstring("The command uses the database of Secret old"))
+		w.Expect(w.status.String()).To(ContainSubstring("The command connects to the database in Secret old"))
 	})
 }

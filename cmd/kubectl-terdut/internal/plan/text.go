@@ -74,7 +74,7 @@ func Text(changes []Change, red, complete func(string) string) string {
 			"above are correct.\n")
 	}
 	if len(unseen) > 0 {
-		fmt.Fprintf(&out, "Could not read the following, so the plan assumes that they are as the spec expects: %s\n",
+		fmt.Fprintf(&out, "Could not read the following objects, so the plan assumes that they match the spec: %s\n",
 			strings.Join(sets.List(unseen), ", "))
 	}
 	out.WriteString("Plan: " + totals(counts) + ".")

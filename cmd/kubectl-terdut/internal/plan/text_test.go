@@ -73,7 +73,7 @@ TerdutTeam payments/a
 Namespace payments
   skip  Namespace  payments  see kubectl diff
 
-Could not read the following, so the plan assumes that they are as the spec expects: Secret
+Could not read the following objects, so the plan assumes that they match the spec: Secret
 Plan: 1 to create, 2 to change, 1 to run, 1 to restart, 1 to delete, 1 waiting, 1 skipped. <DATA IS DESTROYED.>
 `))
 	g.Expect(Text(nil, red, strings.Clone)).To(Equal("nothing changes\n"))

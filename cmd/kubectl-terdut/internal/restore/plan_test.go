@@ -110,7 +110,7 @@ func TestOriginal(t *testing.T) {
 	}{
 		{reference + "status: {retained: [Cluster shop-db]}", shared, both},
 		{"", database.Usage{Wanted: "shop-db-app", Running: "other-db-app"}, both},
-		{"spec: {database: null}", database.Usage{}, "a database that it used in the past. To restore the archive first"},
+		{"spec: {database: null}", database.Usage{}, "backups of a previous database. To restore the archive first"},
 		{reference + "status: {database: null}", database.Usage{Wanted: "hosted"}, "Restore that database where it is hosted"},
 		{"{spec: {database: null}, status: {database: null}}", database.Usage{}, "shop has no database"},
 	} {

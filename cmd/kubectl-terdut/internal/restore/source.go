@@ -165,7 +165,7 @@ func archiveAdvice(candidates []*steward.Application, named *steward.Application
 func noOwner(app *steward.Application, usage database.Usage, former []*steward.Application) error {
 	switch {
 	case len(former) > 0:
-		return fmt.Errorf("the only known backups of %s belong to a database that it used in the past. %s",
+		return fmt.Errorf("the only known backups of %s are backups of a previous database. %s",
 			app.Name, archiveAdvice(former, app))
 	case usage.Retained != nil:
 		return fmt.Errorf("%s uses %s, which is no longer managed by any Application. To restore that database, %s",

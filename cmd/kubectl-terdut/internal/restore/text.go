@@ -63,8 +63,10 @@ func (p *Plan) adviceAfter(err error) string {
 		"rejected, and apply it:\n" +
 		fmt.Sprintf("  %s --dry-run >%s.yaml", same, p.Copy.Name)
 	if !p.Production {
-		advice += fmt.Sprintf("\nAlternatively, create the copy with the tier and settings of %s. Its data is then "+
-			"retained when you delete the copy:\n  %s",
+		advice += fmt.Sprintf("\n"+
+			"Alternatively, create the copy with the tier and settings of %s. The copy's data is then retained after "+
+			"you delete the copy:\n"+
+			"  %s",
 			p.Original.Name, p.command(p.Copy.Name, p.moment.String(), true))
 	}
 	return advice
@@ -80,8 +82,8 @@ func (p *Plan) NextSteps() string {
 			laterRows + " They remain in the old database. To fetch them, see " + guide + "#fetch-the-later-rows",
 			"Before the cutover, advance the sequences in the copy. Otherwise the IDs of those later rows will be " +
 				"used again.",
-			"Each sequence must skip more IDs than were used or skipped between that time and the cutover, so raise " +
-				"1000000 if needed:",
+			"This command advances each sequence by 1000000. Use a larger number if the old database can advance " +
+				"further than that between the restored time and the cutover:",
 			"  kubectl terdut psql " + theCopy + ` -- -c "` + skipIDs + `"`,
 			fmt.Sprintf("To cut over, replace spec.database in the manifest of %s with this line, and apply it:",
 				cmp.Or(strings.Join(p.users, " and "), "each service")),

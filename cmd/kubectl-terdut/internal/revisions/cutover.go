@@ -38,8 +38,8 @@ func (r *Revisions) planCutover(ctx context.Context, c client.Reader, to int64, 
 		}
 		rollback.CutoverNotice = cutoverNotice(to, current, target)
 	case spec.IsCutover(target, named):
-		rollback.Warning = fmt.Sprintf("revision %d uses the database of Secret %s, so the data that it writes will "+
-			"not reach the database of Secret %s, which the spec selects", to, target, named)
+		rollback.Warning = fmt.Sprintf("revision %d writes to the database in Secret %s. That data will not reach the "+
+			"database that the spec selects (Secret %s)", to, target, named)
 	}
 	return rollback, nil
 }

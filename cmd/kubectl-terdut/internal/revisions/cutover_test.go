@@ -36,7 +36,7 @@ func TestRollbackToAnotherDatabase(t *testing.T) {
 	}{
 		"the same database":  {pods: "own", target: "own"},
 		"two own Secrets":    {pods: "own", target: "other"},
-		"before the switch":  {pods: "shop-db-app", target: "shop-db-app", wantOutput: "will not reach the database of Secret own"},
+		"before the switch":  {pods: "shop-db-app", target: "shop-db-app", wantOutput: "will not reach the database that the spec selects (Secret own)"},
 		"across the switch":  {pods: "own", target: "shop-db-app", rejection: "kubectl terdut rollback -n prod application/shop --to 1"},
 		"with --to":          {pods: "own", target: "shop-db-app", chosen: true, wantOutput: "stay behind in the database of Secret own"},
 		"a suspended source": {pods: "own", target: "copy-db-app", chosen: true, rejection: "is hibernated. Resume Application copy first"},

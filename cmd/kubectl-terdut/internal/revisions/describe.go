@@ -44,7 +44,8 @@ func (r *Revisions) Describe(rollback Rollback) string {
 			record.Number, record.Image, outcome))
 	}
 	lines = append(lines,
-		"Argo CD, Flux and status --wait report a failure until you correct the manifest. Any new revision ends the rollback.")
+		"Argo CD, Flux and status --wait report the Application as failed while it is rolled back. To end the "+
+			"rollback, apply a corrected manifest. Any new revision ends it.")
 	return strings.Join(lines, "\n") + "\n"
 }
 
@@ -70,8 +71,8 @@ func (r *Revisions) effects(to int64) (lines []string) {
 	}
 	for i := range target {
 		for _, value := range target[i].Hashed {
-			line := value.Kind + " " + value.Name + " keeps its current values. If it changed with the release, " +
-				"revert it too."
+			line := value.Kind + " " + value.Name + " keeps its current values. If you changed them for the newer " +
+				"revision, revert them too."
 			if value.Kind == kinds.ConfigMap.Kind && !slices.Contains(lines, line) {
 				lines = append(lines, line)
 			}

@@ -23,7 +23,7 @@ import (
 func (r *Revisions) ResolveEdits(ctx context.Context, c client.Client) (warnings []string) {
 	if err := r.clearKeptEdits(ctx, c); err != nil {
 		warnings = append(warnings, fmt.Sprintf("manual edits that were made before the operator was upgraded may "+
-			"remain until the next release: %v", err))
+			"remain in the pod templates until the Application's next revision: %v", err))
 	}
 	app, err := getApplication(ctx, c, client.ObjectKeyFromObject(r.app))
 	if err != nil {

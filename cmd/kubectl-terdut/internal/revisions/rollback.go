@@ -87,8 +87,8 @@ func (r *Revisions) checkTarget(to int64, chosen bool) error {
 	case to == 0 && !chosen:
 		return fmt.Errorf("%s has no earlier revision whose pods were all ready. Correct the spec, or %s", name, see)
 	case to == r.Wanted():
-		return fmt.Errorf("cannot roll back to revision %d because the current spec describes that revision. Use "+
-			"--cancel to end a rollback", to)
+		return fmt.Errorf("cannot roll back to revision %d because the current spec describes that revision. To "+
+			"return to it from a rollback, use --cancel", to)
 	case !r.history.Has(to):
 		return fmt.Errorf("%s has no revision %d: %s", name, to, see)
 	case !r.history.Find(to).WasRolledOut():
@@ -197,7 +197,8 @@ func (r *Revisions) CancelRollback(ctx context.Context, c client.Client) (Cancel
 	named := spec.WorkloadOf(r.app).DatabaseSecret()
 	switch {
 	case r.isRolledBack() && hasPolicy && r.history.Find(r.Wanted()).Failed:
-		cancelled.Message += ". That revision failed, so spec.rollout.onFailure keeps it rolled back until you run " + r.command("reconcile")
+		cancelled.Message += ". That revision failed, so spec.rollout.onFailure keeps the Application on the earlier " +
+			"revision until you run " + r.command("reconcile")
 	case spec.IsCutover(current, named):
 		cancelled.CutoverNotice = cutoverNotice(r.Wanted(), current, named)
 	}

@@ -193,7 +193,8 @@ func (c *Check) switchNamed(name string) terdutapi.DeadmanSwitchRequest {
 
 func (c *Check) createSwitch(ctx context.Context) {
 	if len(c.send(ctx, "GetEscalation", nil).field("Levels").items()) > 0 {
-		c.result.SkipReason = "the team has an escalation policy, so a dead man's switch could page someone"
+		c.result.SkipReason = "creating a dead man's switch could page someone, because the test team has an " +
+			"escalation policy"
 		return
 	}
 	c.create(ctx, switches, c.name, c.switchNamed(c.name))

@@ -28,7 +28,8 @@ func (c *Check) wantNoPolicy(ctx context.Context) {
 // defaults, because a server that ignores the fields would otherwise pass the test.
 func (c *Check) policy(ctx context.Context) {
 	if !c.removeDefaultSwitches(ctx) {
-		c.result.SkipReason = "the team may have a dead man's switch, so an escalation policy could page someone"
+		c.result.SkipReason = "creating an escalation policy could page someone, because the test team may have a " +
+			"dead man's switch"
 		return
 	}
 	onCall := []terdutapi.EscalationTarget{{Kind: terdutapi.TargetOnCall}}
@@ -118,7 +119,8 @@ func (c *Check) removeDefaultSwitches(ctx context.Context) bool {
 	}
 	for _, item := range list.items() {
 		if item.number("TeamID") != c.ids[teamID] {
-			c.mismatch(item.field("TeamID"), "a dead man's switch in the team's list does not have the team's ID")
+			c.mismatch(item.field("TeamID"), "the server lists a dead man's switch for this team, but does not report "+
+				"this team as its owner")
 			return false
 		}
 		c.ids[switchID] = item.number("ID")

@@ -46,7 +46,7 @@ func TestRetainedDatabaseBehindASecretRef(t *testing.T) {
 	g := NewWithT(t)
 	c := clustertest.New(t).WithCRDs().Put(userOfCopy, fmt.Sprintf(cluster, "a", `{type: LastBackupSucceeded, status: "True"}`))
 	g.Expect(load(t, c, "shop").Text(style)).To(And(
-		ContainSubstring("Cluster copy-db (retained: no Application manages it, and it has no urgent alerts)"), HaveSuffix(`
+		ContainSubstring("Cluster copy-db (retained: no Application manages it, and its urgent alerts are disabled)"), HaveSuffix(`
 Database (secretRef)   True    Cluster copy-db accepts writes
 Backup (secretRef)     True    the last backup has succeeded
 `)))

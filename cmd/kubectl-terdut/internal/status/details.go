@@ -169,7 +169,7 @@ func (r *Report) databaseAlarm(style Style) string {
 // its own database, or none.
 func (r *Report) usedDatabase(*resource.Resource, Style) string {
 	if r.database.Retained != nil {
-		return r.database.String() + " (retained: no Application manages it, and it has no urgent alerts)"
+		return r.database.String() + " (retained: no Application manages it, and its urgent alerts are disabled)"
 	}
 	return r.database.String()
 }

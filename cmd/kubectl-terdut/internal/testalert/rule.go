@@ -35,7 +35,8 @@ func AwaitRule(
 	})
 	switch {
 	case pending != "" && ctx.Err() != nil:
-		return errors.New("stopped waiting for the operator. The test alert remains active and resolves automatically")
+		return errors.New("stopped waiting for the operator. The test alert is still active, and will resolve " +
+			"automatically later")
 	case pending != "":
 		return fmt.Errorf("after %s, the operator has not created the alert rule (%s). See %s",
 			timeout, pending, resource.Application.Command("status", app))

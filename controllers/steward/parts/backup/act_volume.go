@@ -21,9 +21,9 @@ import (
 func WarnIfVolumeBackupsEnd(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) {
 	isWanted := spec.VolumeBackupSchedule(app, site.Settings{VolumeBackupSecret: "any"}) != ""
 	if snap.Volume.Schedule != nil && isWanted && spec.VolumeBackupSchedule(app, snap.Site) == "" {
-		w.Warning(v1alpha1.EventSpecWarning, "the volume is no longer backed up because the operator has no "+
-			"volumeBackupSecret setting, and the Secret or ObjectStore that the backups used no longer exists. Ask "+
-			"the platform team to set up volume backups again")
+		w.Warning(v1alpha1.EventSpecWarning, "the volume is no longer backed up. The Secret or ObjectStore for its "+
+			"backups is gone, and the operator has no volumeBackupSecret setting to recreate it from. Ask the "+
+			"platform team to set up volume backups again")
 	}
 }
 

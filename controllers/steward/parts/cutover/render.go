@@ -86,8 +86,8 @@ func Hold(
 		c := &children[slices.IndexFunc(children, func(c child.Child) bool { return c.Ref == p.Ref })]
 		if StaysStopped(app, snap, choice, p) && c.Stop == "" {
 			c.SkipApply = cmp.Or(c.SkipApply, c.NotReady, status.Waiting("", v1alpha1.ReasonProgressing,
-				"%s stays stopped until revision %d can start, because the spec no longer refers to the database "+
-					"that it used (Secret %s)",
+				"%s stays stopped until revision %d can start, because the spec no longer refers to the previous "+
+					"database (Secret %s)",
 				p.Ref, choice.Wanted.Number, spec.RecordedDatabaseSecret(&p.Earlier.Process)))
 		}
 		if m.due && !snap.Settled {

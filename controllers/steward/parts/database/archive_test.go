@@ -61,7 +61,7 @@ func TestLostDatabaseNamesItsBackupAfterTheStoreIsGone(t *testing.T) {
 		want        string
 	}{
 		"the store is deleted":      {false, "To restore it, set spec.database.restore: {archive: " + archive + "}"},
-		"the store lists no backup": {true, "from the last archive with backups, set spec.database.restore: {archive: older}"},
+		"the store lists no backup": {true, "from its previous archive instead, set spec.database.restore: {archive: older}"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.New(t, "database: {version: '17'}")

@@ -56,7 +56,7 @@ func AwaitedRestart(ctx context.Context, api client.Reader, app *v1alpha1.Applic
 	case cnpg.NeedsRestart(cluster, members):
 		return fmt.Sprintf("%s still has to restart to apply a change", service.Ref), nil
 	case now.Sub(changed) < reactionTime:
-		return fmt.Sprintf("ready, but waiting to see whether a recent change restarts %s", service.Ref), nil
+		return fmt.Sprintf("%s is ready, but a recent change may still restart it", service.Ref), nil
 	}
 	return "", nil
 }

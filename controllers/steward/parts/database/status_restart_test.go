@@ -87,7 +87,7 @@ func TestAwaitedRestart(t *testing.T) {
 		age               time.Duration
 		status, pod, want string
 	}{
-		"just applied":             {time.Second, allReady, currentPod, "ready, but waiting to see whether a recent change restarts Cluster shop-db"},
+		"just applied":             {time.Second, allReady, currentPod, "Cluster shop-db is ready, but a recent change may still restart it"},
 		"a change without restart": {time.Minute, allReady, currentPod, ""},
 		"a size that is not seen":  {time.Minute, allReady, smallerPod, "Cluster shop-db still has to restart to apply a change"},
 		"a standby restarts": {time.Minute, inactive, startingPod,

@@ -203,8 +203,8 @@ func (m *machine) conflict() *status.Error {
 		for i := range objects {
 			if objects[i].Foreign {
 				return status.Waiting("", v1alpha1.ReasonNameConflict,
-					"restore drills need the name of %s, which already exists and belongs to another owner. Delete "+
-						"or rename that object", objects[i].Ref)
+					"restore drills cannot create %s because an object with that name already exists and belongs to "+
+						"another owner. Delete or rename that object", objects[i].Ref)
 			}
 		}
 	}

@@ -14,7 +14,8 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) 
 	case app.Spec.Network == nil:
 		return "", nil
 	case snap.Network.Sandbox:
-		return "the sandbox's own NetworkPolicies apply; spec.network takes effect only after a promotion", nil
+		return "the sandbox's own NetworkPolicies apply; spec.network takes effect only after the service is promoted " +
+			"to production", nil
 	case len(policies) == 0:
 		return "there is no workload, database or queue to isolate", nil
 	}

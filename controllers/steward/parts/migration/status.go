@@ -40,10 +40,11 @@ func Status(
 		return "the migration for " + app.Spec.Workload.Image + " has succeeded", nil
 	case result == revision.Tolerated:
 		rep.Warn(v1alpha1.ConditionMigrationReady, revertWarning(app, snap))
-		return "the migration for " + app.Spec.Workload.Image + " succeeded for an earlier revision", nil
+		return "the migration for " + app.Spec.Workload.Image + " is treated as complete because it succeeded for an " +
+			"earlier revision", nil
 	case app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended,
-			"the migration has not succeeded. The new version cannot start without it when the Application is resumed")
+			"the migration has not succeeded. After the Application is resumed, the new version will wait for it")
 	case choice.RollbackTo != 0:
 		return "", choice.RollbackProblem(app)
 	case attempt.Stuck != nil:
@@ -81,15 +82,14 @@ func howToRepeat(app *v1alpha1.Application) string {
 	switch {
 	// "kubectl terdut run" uses the workload's settings, so it cannot reproduce a migration that has its own.
 	case own.Image != "", len(own.Env) > 0, len(own.Sidecars) > 0:
-		return "To repeat the migration with its own image, env and sidecars, change spec.migration.timeout to any " +
-			"other value"
+		return "To repeat the migration, change spec.migration.timeout to any other value, which starts a new Job"
 	case len(own.Command) > 0:
-		return fmt.Sprintf("To repeat the migration, replace COMMAND with its command and args in kubectl terdut run "+
-			"-n %s %s -- COMMAND",
+		return fmt.Sprintf("To repeat the migration, run this with the migration's command and args in place of "+
+			"COMMAND: kubectl terdut run -n %s %s -- COMMAND",
 			app.Namespace, app.Name)
 	}
-	return fmt.Sprintf("To repeat the migration, replace ARGS with its args in kubectl terdut run -n %s %s "+
-		"--keep-entrypoint -- ARGS",
+	return fmt.Sprintf("To repeat the migration, run this with the migration's args in place of ARGS: kubectl terdut "+
+		"run -n %s %s --keep-entrypoint -- ARGS",
 		app.Namespace, app.Name)
 }
 

@@ -36,12 +36,13 @@ func renderTeamRules(
 	// deployed as a copy, such as in a sandbox or without spec.onCall.
 	switch {
 	case snap.Network.Sandbox:
-		warnings = append(warnings, warning.Hint("%s has no effect in a sandbox. The alerts take effect after a promotion",
+		warnings = append(warnings, warning.Hint("%s has no effect in a sandbox. The alerts take effect after the "+
+			"service is promoted to production",
 			alertsField))
 	case slices.ContainsFunc(wanted, isUrgent) && !alerts.Pages(app):
 		warnings = append(warnings, warning.Hint(
-			"%s: urgent alerts of this Application have only the severity warning, so they do not page anyone. Add "+
-				"spec.onCall to be paged", alertsField))
+			"%s: urgent alerts of this Application are sent as warnings, so they do not page anyone. Add spec.onCall "+
+				"to be paged", alertsField))
 	}
 	if len(checked) == 0 || !getsTeamRules(app, snap) {
 		return nil, warnings

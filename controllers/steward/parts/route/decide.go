@@ -169,7 +169,7 @@ func (d *Decision) decideKind(facts *Facts) {
 	d.Proxy = existing
 	d.KindWaits = true
 	d.Protection = slices.DeleteFunc(d.Protection, func(s Safeguard) bool { return !s.fits(existing) })
-	d.Notes = append(d.Notes, fmt.Sprintf("the route stays on %s for as long as it keeps that protection", existing))
+	d.Notes = append(d.Notes, fmt.Sprintf("the route stays on %s until that protection is no longer needed", existing))
 }
 
 // checkKeptAnnotations blocks the route if it would have to keep a removed annotation that cannot be trusted. Removed

@@ -53,7 +53,7 @@ func sharingHostnames(ctx context.Context, reader *live.Reader, changed client.O
 	for _, hostname := range route.Hostnames(changed) {
 		others, err := routesOf(ctx, reader, hostname)
 		if err != nil {
-			logf.FromContext(ctx).Error(err, "find the Applications that a route concerns")
+			logf.FromContext(ctx).Error(err, "list the Applications that share a hostname with a changed route")
 		}
 		for _, other := range others {
 			requests = append(requests, reader.RequestsForOwner(ctx, other)...)

@@ -107,7 +107,8 @@ func (r repository) RequestReview(ctx context.Context, number int64, group strin
 	request, _, err := r.api.MergeRequests.UpdateMergeRequest(r.project, number,
 		&gitlab.UpdateMergeRequestOptions{ReviewerIDs: &ids}, gitlab.WithContext(ctx))
 	if err == nil && len(request.Reviewers) == 0 {
-		return &gitprovider.Rejected{Status: http.StatusUnprocessableEntity, Message: "no direct member of the group may review"}
+		return &gitprovider.Rejected{Status: http.StatusUnprocessableEntity, Message: "none of the group's direct " +
+			"members has permission to review the merge request"}
 	}
 	return err
 }

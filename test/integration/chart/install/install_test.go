@@ -183,7 +183,7 @@ func TestLostNamespace(t *testing.T) {
 	w.install("--set=watchNamespaces={" + w.oncall + "}")
 	defer w.run("uninstall")
 	log, _ := w.startOperator(release, "--watch-namespaces=gone")
-	w.Eventually(log.Contents).Should(ContainSubstring("no namespace is left to watch"))
+	w.Eventually(log.Contents).Should(ContainSubstring("none of the configured namespaces can be watched"))
 
 	log, _ = w.startOperator(release, "--watch-namespaces=gone,"+w.oncall)
 	w.Eventually(func() error { return w.read(w.serverDeployment()) }).Should(Succeed())
