@@ -111,19 +111,30 @@ func (k *Keeper) syncMirrors(
 
 // withdraw handles namespaces that are about to lose their copy of the operator's key. It schedules every key that
 // those namespaces may have read for immediate revocation. If one of their copies contains the current key, withdraw
-// rotates that key first. It does nothing if the Secret with the operator's key is read-only.
+// rotates that key first, or records a Warning Event if the server cannot issue a new key. It does nothing if the
+// Secret with the operator's key is read-only.
 func (k *Keeper) withdraw(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, surplus []*corev1.Secret,
 ) error {
 	if len(surplus) == 0 || ring.key == "" || ring.readOnly() {
 		return nil
 	}
-	if slices.ContainsFunc(surplus, func(one *corev1.Secret) bool { return secrets.Key(one) == ring.key }) {
-		return k.renew(ctx, w, server, ring, 0, "the previous key was copied to a namespace that must no longer have "+
-			"access")
+	exposed := ring.key
+	if !slices.ContainsFunc(surplus, func(one *corev1.Secret) bool { return secrets.Key(one) == exposed }) {
+		ring.endGrace(k.Now())
+		return k.write(ctx, server, ring)
 	}
-	ring.endGrace(k.Now())
-	return k.write(ctx, server, ring)
+	const reason = "the previous key was copied to a namespace that must no longer have access"
+	if err := k.renew(ctx, w, server, ring, 0, reason); err != nil {
+		return err
+	}
+	if ring.key == exposed {
+		w.Warning(v1alpha1.ReasonSharedIdentity,
+			"a namespace loses its copy of the operator's API key, but that key stays valid because the server "+
+				"cannot issue a replacement. Put a new administrator key into the Secret that adminKeySecretRef "+
+				"refers to, and then revoke the old key on the server")
+	}
+	return nil
 }
 
 // copiesOf returns the Secrets that contain a copy of the operator's key for a server, indexed by namespace.

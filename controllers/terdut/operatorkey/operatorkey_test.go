@@ -43,6 +43,9 @@ type world struct {
 	server    *refserver.Server
 	spec      *v1alpha1.TerdutServer
 	keeper    *operatorkey.Keeper
+	recorder  events.FakeRecorder
+	// mirrors lists the namespaces that should have a copy of the operator's key.
+	mirrors []string
 
 	// writes are the numbers of the calls that change something.
 	writes         []int
@@ -135,7 +138,7 @@ func (w *world) settle() string {
 			servers := terdut.New(terdut.Options{Reader: w.live, Live: w.live, Resync: time.Minute, Transport: w, Now: time.Now})
 			w.keeper = &operatorkey.Keeper{Client: w.live, Live: w.live, Servers: servers, Now: time.Now}
 		}
-		reporter := &status.Reporter{Client: w.live, Live: w.live, Recorder: &events.FakeRecorder{}, Resync: time.Minute, Domain: v1alpha1.Domain, Now: time.Now}
+		reporter := &status.Reporter{Client: w.live, Live: w.live, Recorder: &w.recorder, Resync: time.Minute, Domain: v1alpha1.Domain, Now: time.Now}
 		writer := reporter.For(w.spec)
 		var condition metav1.Condition
 		accepted, err := w.keeper.Probe(w.t.Context(), w.spec, false)
@@ -143,7 +146,7 @@ func (w *world) settle() string {
 			condition, err = w.keeper.Ensure(w.t.Context(), writer, w.spec, accepted)
 		}
 		if err == nil {
-			err = w.keeper.Mirror(w.t.Context(), writer, w.spec, func(bool) ([]string, error) { return nil, nil })
+			err = w.keeper.Mirror(w.t.Context(), writer, w.spec, func(bool) ([]string, error) { return w.mirrors, nil })
 		}
 		reason = condition.Reason
 		var known *status.Error
