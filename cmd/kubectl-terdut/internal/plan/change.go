@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
@@ -105,13 +106,21 @@ func (c *Change) SetChildren(all []preview.Change) {
 // resource.
 func Describe(namespace string, child *preview.Change) string {
 	verbs := map[preview.Action]string{
-		preview.Run: "runs the migration", preview.Kept: "is kept with its data", preview.TakenBack: "is taken back with its data",
+		preview.Run: "runs", preview.Kept: "is kept with its data", preview.TakenBack: "is taken back with its data",
+	}
+	if runsMigration(child) {
+		verbs[preview.Run] = "runs the migration"
 	}
 	sentence := resource.Key(child.Kind, namespace, child.Name) + " " + cmp.Or(verbs[child.Action], "is "+string(child.Action))
 	if child.AfterMigration {
 		sentence += " after the migration"
 	}
 	return strings.TrimSuffix(sentence+": "+details(child), ": ")
+}
+
+// runsMigration reports whether a change runs an Application's migration Job, as opposed to a Job that restores a volume.
+func runsMigration(child *preview.Change) bool {
+	return child.Action == preview.Run && strings.HasSuffix(child.Name, steward.MigrationName(""))
 }
 
 // details returns the notes about a child object as one string. For a changed object without notes, it returns a

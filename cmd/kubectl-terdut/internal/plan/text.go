@@ -28,7 +28,7 @@ type wording struct {
 var wordings = []wording{
 	{preview.Created, "create", "to create", ""},
 	{preview.Changed, "change", "to change", ""},
-	{preview.Run, "run", "to run", "the migration"},
+	{preview.Run, "run", "to run", ""},
 	{preview.Restarted, "restart", "to restart", ""},
 	{preview.Stopped, "stop", "to stop", ""},
 	{preview.Started, "start", "to start", ""},
@@ -119,6 +119,9 @@ func table(rows []preview.Change, red func(string) string) string {
 		row := &rows[i]
 		words := wordingOf(row.Action)
 		parts := []string{words.object}
+		if runsMigration(row) {
+			parts = append(parts, "the migration")
+		}
 		if row.AfterMigration {
 			parts = append(parts, "after the migration")
 		}

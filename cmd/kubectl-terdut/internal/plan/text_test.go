@@ -108,3 +108,10 @@ func TestUnreadRoutesAreNamedOnlyIfOneChanges(t *testing.T) {
 		NewWithT(t).Expect(Text([]Change{app}, strings.Clone, strings.Clone)).To(ContainSubstring(want))
 	}
 }
+
+func TestVolumeRestoreIsNotCalledAMigration(t *testing.T) {
+	g := NewWithT(t)
+	restore := preview.Change{Kind: "Job", Name: "shop.restore", Action: preview.Run, Notes: []string{"it restores a backup"}}
+	g.Expect(Describe("payments", &restore)).To(Equal("Job payments/shop.restore runs: it restores a backup"))
+	g.Expect(table([]preview.Change{restore}, strings.Clone)).To(ContainSubstring("shop.restore  it restores a backup"))
+}
