@@ -189,7 +189,7 @@ func TestRenderSaysWhatWasMeant(t *testing.T) {
 		"---\napiVersion: tendtech.io/v1alpha1\nkind: App\nmetadata: {name: a}\nspec: {expiry: 2027-02-30}\n"})
 	_, stderr, err := execute("render -f shop.yaml")
 	g := NewWithT(t)
-	g.Expect(stderr).To(And(ContainSubstring("16 for PostgreSQL 16.4"), ContainSubstring("memory: must be a quantity such as 512Mi"), ContainSubstring("spec.expiry: expiry is a time")))
+	g.Expect(stderr).To(And(ContainSubstring("16 for PostgreSQL 16.4"), ContainSubstring("memory: must be a quantity such as 512Mi"), ContainSubstring("spec.expiry: expiry must be a time")))
 	g.Expect(err).To(MatchError("the manifest has 4 mistakes"), stderr)
 }
 

@@ -297,7 +297,7 @@ spec:
   owner: payments@example.com
   workload: {image: shop}
 #> a.yaml: Application default/My_Shop
-#>   metadata.name becomes the name of Services: use at most 40 lower case letters, digits and '-', beginning with a letter
+#>   metadata.name is used in the names of Services, so it must begin with a letter, end with a letter or digit, and contain at most 40 lower case letters, digits and '-'
 #>   metadata.lables: unknown field: did you mean labels? metadata also accepts annotations, name, namespace
 #>   metadata.name: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com')
 #> error: the manifest has 3 mistakes
@@ -391,7 +391,7 @@ spec:
   levels: [{timeout: 5, targets: [{kind: on-call}]}]
 #> a.yaml: TerdutEscalationRule default/a
 #>   spec.levels[0].targets[0].kind: did you mean oncall? It must be one of oncall, user
-#>   spec.levels[0].timeout: must be text; not a duration: use h, m and s, such as 24h or 1h30m, and more than 0s
+#>   spec.levels[0].timeout: must be text; must be a duration longer than 0s with the units h, m and s, such as 24h or 1h30m
 #> error: the manifest has 2 mistakes
 ---
 # terdut: no levels, and a URL as the topic.
@@ -417,7 +417,7 @@ spec:
   matcher: {alertname: Watchdog}
   timeout: 15m
 #> a.yaml: TerdutDeadmanSwitch default/a
-#>   spec.matcher: must be text; matcher is label=value pairs separated by commas, without braces, =~ and !=, such as alertname=Watchdog,cluster=prod
+#>   spec.matcher: must be text; matcher must consist of comma-separated label=value pairs, such as alertname=Watchdog,cluster=prod. Braces, =~ and != are not supported
 #>   spec.severity: is required: add text such as critical (severity is the severity of the incident that the switch opens)
 #> error: the manifest has 2 mistakes
 ---
@@ -524,7 +524,7 @@ spec:
 #> a.yaml: Application default/a
 #>   spec.observability.alerts[0].alert: unknown field: use the name field instead
 #>   spec.observability.alerts[0].annotations: unknown field: write summary and description directly in the alert, and put links into description
-#>   spec.observability.alerts[0].keep_firing_for: unknown field: remove it, or use a longer range in expr to keep the alert firing
+#>   spec.observability.alerts[0].keep_firing_for: unknown field: this setting is not supported, so remove it. To keep the alert firing for longer, use a longer range in expr
 #>   spec.observability.alerts[0].labels: unknown field: the operator sets the labels, so remove them. For critical severity, set urgent: true
 #>   spec.observability.alerts[0].name: is required: add text such as NoPayments (name is the name of the alert)
 #>   spec.observability.alerts[0].summary: is required: add text (summary describes the problem in one line)

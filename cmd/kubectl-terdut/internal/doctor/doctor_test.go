@@ -144,7 +144,8 @@ func TestFindings(t *testing.T) {
 		{"operator", "", "Deployment terdut-operator: the operator is not installed"},
 		{
 			"operator", operator(version, "", "replicas: 2, updatedReplicas: 1, availableReplicas: 1"),
-			"Deployment system/operator: the operator's rollout has not finished, so old pods are running with the new RBAC roles. " +
+			"Deployment system/operator: the operator's rollout has not finished, so old pods are running with the new RBAC roles, " +
+				"which may not grant the permissions they need. " +
 				"Check that the image example.com/operator:v0.4.0 was pushed",
 		},
 		{"operator", operator(version, "--steward-storage-class=fast", available), "Deployment system/operator: new volumes cannot be provisioned"},

@@ -101,7 +101,7 @@ Plan: 2 to create.
 }
 
 func TestUnreadRoutesAreNamedOnlyIfOneChanges(t *testing.T) {
-	for kind, want := range map[string]string{"Deployment": "expects: Secret\n", "HTTPRoute": "expects: HTTPRoute, Ingress, Secret\n"} {
+	for kind, want := range map[string]string{"Deployment": "the spec: Secret\n", "HTTPRoute": "the spec: HTTPRoute, Ingress, Secret\n"} {
 		app := Compare(nil, clustertest.Parse(t, "{kind: Application, metadata: {namespace: payments, name: shop}}"))
 		app.Unseen = []string{"HTTPRoute", "Ingress", "Secret"}
 		app.SetChildren([]preview.Change{{Kind: kind, Name: "shop", Action: preview.Changed}})

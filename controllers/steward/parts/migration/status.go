@@ -82,7 +82,7 @@ func howToRepeat(app *v1alpha1.Application) string {
 	switch {
 	// "kubectl terdut run" uses the workload's settings, so it cannot reproduce a migration that has its own.
 	case own.Image != "", len(own.Env) > 0, len(own.Sidecars) > 0:
-		return "To repeat the migration, change spec.migration.timeout to any other value, which starts a new Job"
+		return "To repeat the migration in a new Job, change spec.migration.timeout to any other value"
 	case len(own.Command) > 0:
 		return fmt.Sprintf("To repeat the migration, run this with the migration's command and args in place of "+
 			"COMMAND: kubectl terdut run -n %s %s -- COMMAND",
