@@ -3333,7 +3333,7 @@ spec:
                 type: object
               takeOver:
                 description: |-
-                  takeOver, when set to Helm, adopts the Deployment, Service and HTTPRoute of an existing Helm release if they have
+                  takeOver set to Helm adopts the Deployment, Service and HTTPRoute of an existing Helm release if they have
                   the same name as this TerdutServer. If it is not set, the operator reports a NameConflict for such objects. You
                   can remove the field after the adoption.
                 enum:

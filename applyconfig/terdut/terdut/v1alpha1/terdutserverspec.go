@@ -21,7 +21,7 @@ type TerdutServerSpecApplyConfiguration struct {
 	// tested with more than one pod. Defaults to 1.
 	Replicas                    *int32 `json:"replicas,omitempty"`
 	ServerPodApplyConfiguration `json:""`
-	// takeOver, when set to Helm, adopts the Deployment, Service and HTTPRoute of an existing Helm release if they have
+	// takeOver set to Helm adopts the Deployment, Service and HTTPRoute of an existing Helm release if they have
 	// the same name as this TerdutServer. If it is not set, the operator reports a NameConflict for such objects. You
 	// can remove the field after the adoption.
 	TakeOver *terdutv1alpha1.TakeOver `json:"takeOver,omitempty"`
