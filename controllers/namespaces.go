@@ -50,7 +50,8 @@ func (c *NamespaceCheck) Split(ctx context.Context) (readable, unreadable []stri
 	}
 	readable = slices.DeleteFunc(slices.Clone(c.Namespaces), func(name string) bool { return slices.Contains(unreadable, name) })
 	if len(readable) == 0 && len(unreadable) > 0 {
-		return nil, nil, fmt.Errorf("none of the configured namespaces can be watched, because %s", scope.Unreadable(unreadable).Advice())
+		return nil, nil, fmt.Errorf("none of the configured namespaces can be watched, because %s",
+			scope.Unreadable(unreadable).Advice())
 	}
 	return readable, unreadable, nil
 }

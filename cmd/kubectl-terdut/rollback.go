@@ -29,14 +29,12 @@ func (p *plugin) rollback() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "rollback APPLICATION", Args: rollbackArguments, ValidArgsFunction: p.completeKinds(resource.Application),
 		Short: "Roll an Application back to an earlier revision, without changing its spec",
-		Long: "Run an earlier revision of the Application. The rollback lasts until a change to the spec creates a " +
-			"different\n" +
-			"revision. It does not run a migration or change any data.\n" +
+		Long: "Run an earlier revision of the Application. The rollback lasts until a change to the spec creates a\n" +
+			"different revision. It does not run a migration or change any data.\n" +
 			"Without --to, the target is the earlier revision that most recently served traffic.\n" +
 			"To list the revisions, run kubectl terdut history.\n" +
 			"To return to a revision that uses a different database, you must select it with --to.\n" +
-			"With --wait, the command waits until the workload and all workers run the target, and fails if they " +
-			"cannot.",
+			"With --wait, the command waits until the workload and all workers run the target, and fails if they cannot.",
 		Example: `  # Roll back to the previous revision that served traffic
   kubectl terdut rollback shop -n payments
 

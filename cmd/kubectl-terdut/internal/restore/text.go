@@ -63,10 +63,8 @@ func (p *Plan) adviceAfter(err error) string {
 		"rejected, and apply it:\n" +
 		fmt.Sprintf("  %s --dry-run >%s.yaml", same, p.Copy.Name)
 	if !p.Production {
-		advice += fmt.Sprintf("\n"+
-			"Alternatively, create the copy with the tier and settings of %s. The copy's data is then retained after "+
-			"you delete the copy:\n"+
-			"  %s",
+		advice += fmt.Sprintf("\nAlternatively, create the copy with the tier and settings of %s. The copy's data is "+
+			"then retained after you delete the copy:\n  %s",
 			p.Original.Name, p.command(p.Copy.Name, p.moment.String(), true))
 	}
 	return advice

@@ -44,8 +44,8 @@ func (r *Revisions) Describe(rollback Rollback) string {
 			record.Number, record.Image, outcome))
 	}
 	lines = append(lines,
-		"Argo CD, Flux and status --wait report the Application as failed while it is rolled back. To end the "+
-			"rollback, apply a corrected manifest. Any new revision ends it.")
+		"Argo CD, Flux and status --wait report the Application as failed while it is rolled back. Any new "+
+			"revision, such as a corrected manifest, ends the rollback.")
 	return strings.Join(lines, "\n") + "\n"
 }
 

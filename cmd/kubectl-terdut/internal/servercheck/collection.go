@@ -28,7 +28,8 @@ func (c *Check) create(ctx context.Context, kind collection, name string, reques
 	c.ids[kind.id] = 0
 	unusable := func(item response) bool { return item.number("ID") == 0 || item.field("Name").value == nil }
 	if list := c.call(ctx, kind.list, nil); !list.isList() || slices.ContainsFunc(list.items(), unusable) {
-		c.result.SkipReason = "the server's list cannot be read, so the check would be unable to delete a new " + nouns[kind.id] + " afterwards"
+		c.result.SkipReason = "the server's list cannot be read, so the check would be unable to delete a new " +
+			nouns[kind.id] + " afterwards"
 		return response{}
 	}
 	c.created[kind] = true

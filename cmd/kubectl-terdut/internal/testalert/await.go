@@ -48,7 +48,8 @@ func Await(
 	case pending == "":
 		return outcome(seen)
 	case ctx.Err() != nil:
-		return "", fmt.Errorf("stopped %s. The test alert is still active, and will resolve automatically later", stage(seen))
+		return "", fmt.Errorf("stopped %s. The test alert is still active, and will resolve automatically later",
+			stage(seen))
 	// The wait did not end at a normal stage: either the API server was unreachable, or a problem with the Application
 	// blocks the alert.
 	case pending != stage(seen):
