@@ -23,7 +23,7 @@ func TestStewardAlone(t *testing.T) {
 	defer w.run("uninstall")
 	_, stop := w.startOperator(release + "-steward")
 	w.kubectl(manifest, "create -f -")
-	w.Eventually(func() string { return w.kubectl("", "get sapp shop -o jsonpath={.status.conditions}") }).Should(ContainSubstring("module terdut"))
+	w.Eventually(func() string { return w.kubectl("", "get sapp shop -o jsonpath={.status.conditions}") }).Should(ContainSubstring("the terdut module"))
 	w.kubectl("", "get deployment shop")
 	w.Expect(w.definitions()).To(ConsistOf("applications.platform.steward.sh"))
 	w.Expect(w.kubectl("", "get clusterroles -o name -l app.kubernetes.io/instance="+release)).To(MatchRegexp(`^(.*-steward-.*\n)+$`))
