@@ -63,7 +63,7 @@ func TestTendAlone(t *testing.T) {
 	suspended := strings.Replace(manifest, "false", "true", 1)
 	w.Expect(w.command(plugin, "", "status -A")).To(ContainSubstring("alone"))
 	w.Expect(w.command(plugin, "", "status tapp/alone")).To(HavePrefix("App alone is ready"))
-	w.Expect(w.command(plugin, "", "doctor -n tend-app-alone")).To(And(ContainSubstring("no pod of the operator"), ContainSubstring("\n1 finding")))
+	w.Expect(w.command(plugin, "", "doctor -n tend-app-alone")).To(And(ContainSubstring("none of the operator's pods are available"), ContainSubstring("\n1 finding")))
 	w.Expect(w.command(plugin, suspended, "plan -f -")).To(ContainSubstring("spec.suspended"))
 	w.Expect(w.command(program, "", "release --force --dry-run")).To(ContainSubstring("App /alone"))
 	w.kubectl(suspended, "apply -f -")
