@@ -58,7 +58,8 @@ func TestTendAlone(t *testing.T) {
 	w.awaitDefinitions()
 	_, stop := w.startOperator(release + "-tend")
 	w.kubectl(manifest, "apply -f "+root+"/config/samples/app/appclass.yaml -f -")
-	w.kubectl("", "wait tapp alone --for=condition=Ready")
+	// After CRDs were deleted, the quota controller can take a minute to resync and enforce the sandbox's quota.
+	w.kubectl("", "wait tapp alone --for=condition=Ready --timeout=2m")
 
 	suspended := strings.Replace(manifest, "false", "true", 1)
 	w.Expect(w.command(plugin, "", "status -A")).To(ContainSubstring("alone"))
