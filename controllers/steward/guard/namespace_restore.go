@@ -33,6 +33,9 @@ const (
 	savedSecretsWait = 2 * time.Minute
 )
 
+// looksRestored is the cause that messages give when the Application itself is the only sign of a restore.
+const looksRestored = "the Application appears to be restored from a backup, or copied from an existing Application"
+
 // mayAwaitRestore reports whether the operator may still wait for a backup tool to restore a data service. This is the
 // case if the Application is new, or if it has been waiting for that data service since it was created.
 func mayAwaitRestore(app *v1alpha1.Application, s spec.DataService) bool {
@@ -57,9 +60,8 @@ func AwaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.
 	}
 	until := app.CreationTimestamp.Add(savedSecretsWait).UTC().Format(time.RFC3339)
 	problem := status.Waiting("", v1alpha1.ReasonDataNotRestored,
-		"%s will not be created before %s, because the Application appears to be restored from a backup, or copied "+
-			"from an existing Application. Restore the Secret from the backup, or wait",
-		ref, until)
+		"%s will not be created before %s, because %s. Restore the Secret from the backup, or wait",
+		ref, until, looksRestored)
 	problem.After = savedObjectsInterval
 	return problem
 }
@@ -101,8 +103,6 @@ func AwaitSavedData(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataS
 // signOfRestore looks for evidence that a backup tool is about to restore a missing data service. It returns a problem
 // that describes the evidence, or nil if there is none.
 func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
-	const looksRestored = "the Application appears to be restored from a backup, or copied from an existing " +
-		"Application"
 	saved := snap.Saved
 	isDatabase := s.Kind == kinds.Cluster
 	isVolume := s.Ref == spec.Volume(app).Ref
