@@ -89,8 +89,8 @@ func (k *Keeper) Ensure(ctx context.Context, w *status.Writer, server *v1alpha1.
 	}
 	if ring.source == sourceProvided {
 		return status.True(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonSharedIdentity,
-			"the operator uses the provided administrator API key because the server does not support creating a "+
-				"separate key for the operator"), nil
+			"the operator uses the provided administrator API key and cannot rotate it, because the server does not "+
+				"support creating a separate key for the operator"), nil
 	}
 	return status.True(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonBootstrapped,
 		fmt.Sprintf("the operator's key is in Secret %q", ring.name.Name)), nil

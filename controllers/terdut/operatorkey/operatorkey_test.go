@@ -46,6 +46,8 @@ type world struct {
 	recorder  events.FakeRecorder
 	// mirrors lists the namespaces that should have a copy of the operator's key.
 	mirrors []string
+	// condition is the Bootstrapped condition that the last reconcile returned.
+	condition metav1.Condition
 
 	// writes are the numbers of the calls that change something.
 	writes         []int
@@ -148,6 +150,7 @@ func (w *world) settle() string {
 		if err == nil {
 			err = w.keeper.Mirror(w.t.Context(), writer, w.spec, func(bool) ([]string, error) { return w.mirrors, nil })
 		}
+		w.condition = condition
 		reason = condition.Reason
 		var known *status.Error
 		if errors.As(err, &known) {
