@@ -49,17 +49,21 @@ func labelSensitive() grammar {
 	}
 }
 
-var (
-	namespaceJoin  = regexp.MustCompile(`(on|by) \(namespace\)`)
-	absentSelector = regexp.MustCompile(`absent\w*\(+((a|b|missing)\b(\{[^}]*\})?|\{[^}]*\})`)
-)
+var absentSelector = regexp.MustCompile(`absent\w*\(+((a|b|missing)\b(\{[^}]*\})?|\{[^}]*\})`)
 
 // reference returns the plain PromQL that an expression of [labelSensitive] stands for. That is the expression itself,
-// except that absent returns the namespace label if the expression joins or groups by it.
-func reference(text string) string {
-	if !namespaceJoin.MatchString(text) {
-		return text
+// unless absent needs the namespace label.
+func reference(g Gomega, text string) string {
+	expr, _, err := parse(text)
+	g.Expect(err).NotTo(HaveOccurred())
+	if joinsByNamespace(expr) {
+		return asInVersion09(text)
 	}
+	return text
+}
+
+// asInVersion09 rewrites an expression of [labelSensitive] so that absent returns the namespace label.
+func asInVersion09(text string) string {
 	return absentSelector.ReplaceAllStringFunc(text, func(call string) string {
 		if strings.Contains(call, "namespace=") {
 			return call
@@ -92,7 +96,7 @@ func TestConfinementChangesNoResult(t *testing.T) {
 		accepted++
 		withEquality := strings.ReplaceAll(confined, `namespace=~"prod"`, `namespace="prod"`)
 		for _, at := range evaluationTimes {
-			want := server.query(g, reference(text), at)
+			want := server.query(g, reference(g, text), at)
 			g.Expect(server.query(g, confined, at)).To(Equal(want), "%s\n%s\nat %s", text, confined, at)
 			switch {
 			case want.ErrorType != "":
