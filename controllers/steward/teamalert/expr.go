@@ -36,9 +36,8 @@ var labelName = regexp.MustCompile("^" + label + "$")
 // namespace.
 type checker struct {
 	text, namespace string
-	// joinsByNamespace is true if any part of the expression matches or groups by the namespace label. See the function
-	// [joinsByNamespace].
-	joinsByNamespace bool
+	// absentNeedsNamespace is the result of the function [absentNeedsNamespace] for the whole expression.
+	absentNeedsNamespace bool
 	// selectors and labelCopies are running totals for the expression, which are compared with maxSelectors and
 	// maxLabelCopies.
 	selectors, labelCopies int
@@ -48,7 +47,8 @@ type checker struct {
 
 // confine validates a PromQL expression and rewrites it so that every selector reads only the given namespace. The
 // result uses syntax that the [oldest] supported Prometheus version accepts. When evaluated on the series of that
-// namespace, it returns the same result as the original expression. [joinsByNamespace] describes the one exception.
+// namespace, it returns the same result as the original expression. [absentNeedsNamespace] describes the one
+// exception.
 func confine(text, namespace string) (string, error) {
 	expr, patterns, err := parse(text)
 	if err != nil {
@@ -57,7 +57,13 @@ func confine(text, namespace string) (string, error) {
 	if err = checkResult(expr); err != nil {
 		return "", withPosition(text, 0, err)
 	}
-	c := &checker{text: text, namespace: namespace, joinsByNamespace: joinsByNamespace(expr), labelCopies: 1, patterns: patterns}
+	c := &checker{
+		text:                 text,
+		namespace:            namespace,
+		absentNeedsNamespace: absentNeedsNamespace(expr),
+		labelCopies:          1,
+		patterns:             patterns,
+	}
 	if err = parser.Walk(c, expr, nil); err != nil {
 		return "", err
 	}

@@ -56,7 +56,7 @@ var absentSelector = regexp.MustCompile(`absent\w*\(+((a|b|missing)\b(\{[^}]*\})
 func reference(g Gomega, text string) string {
 	expr, _, err := parse(text)
 	g.Expect(err).NotTo(HaveOccurred())
-	if joinsByNamespace(expr) {
+	if absentNeedsNamespace(expr) {
 		return asInVersion09(text)
 	}
 	return text
@@ -129,11 +129,50 @@ func TestJoinsByNamespaceKeepTheirResult(t *testing.T) {
 		"absent(b) and sum by (namespace) (a)":                            oneAlert,
 		"absent_over_time(b[2m]) unless on (namespace) a":                 {},
 		"count by (namespace) (last_over_time(b[15m])) == 1 or absent(b)": oneAlert,
+		"count without (pod) (last_over_time(b[15m])) == 1 or absent(b)":  oneAlert,
+		"absent(b) and sum without (pod) (a)":                             oneAlert,
+		"absent(b) and ignoring (pod) a":                                  oneAlert,
+		"absent(b) unless ignoring (pod) a":                               {},
+		`absent(b) and absent(missing{namespace="prod"})`:                 oneAlert,
+		`absent(b) or absent(missing{namespace="prod"})`:                  oneAlert,
 	} {
 		confined, err := Check(Alert{Expr: text}, "prod")
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(server.query(g, confined, onlyBIsGone)).To(Equal(want), confined)
 	}
+}
+
+// An alert that fired in version 0.9 still fires. The grammar has no negation, with which a branch that could not fire
+// in 0.9 would now suppress the alert, as it does in plain PromQL.
+func TestAlertsOfVersion09StillFire(t *testing.T) {
+	g := NewWithT(t)
+	server := startPrometheus(t)
+	withoutNegation := labelSensitive()
+	withoutNegation["<set>"] = []string{"or", "and"}
+	withoutNegation["<vector>"] = []string{
+		"<operand>", "(<vector> <set> <vector>)", "(<vector> <set> <matching> <vector>)", "(<absent> and <vector>)",
+		"(<vector> + <vector>)", "sum by (<label>) (<vector>)", "count without (<label>) (<vector>)", "topk(5, <vector>)",
+		"max_over_time((<vector>)[3m:1m])",
+	}
+
+	random := rand.New(rand.NewPCG(*seed, 0))
+	var firing int
+	for range 800 {
+		text := withoutNegation.draw(random, "<vector>", 5)
+		confined, err := Check(Alert{Expr: text}, "prod")
+		if err != nil {
+			continue
+		}
+		for _, at := range evaluationTimes {
+			if server.query(g, asInVersion09(text), at).Series == "" {
+				continue
+			}
+			firing++
+			g.Expect(server.query(g, confined, at).Series).NotTo(BeEmpty(), "%s\n%s\nat %s", text, confined, at)
+		}
+	}
+	t.Logf("%d results fire in version 0.9", firing)
+	g.Expect(firing).To(BeNumerically(">", 100), "the grammar is too weak")
 }
 
 // httpClient turns off compression, which would cost Prometheus more than the queries do.

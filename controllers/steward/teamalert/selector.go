@@ -5,12 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"slices"
-	"strings"
 
 	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/promql/parser"
-	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 const (
@@ -45,9 +42,9 @@ func (c *checker) confineSelector(selector *parser.VectorSelector, path []parser
 	// absent and absent_over_time copy the equality matchers of their argument into the labels of their result. An
 	// added namespace label would change which series that result matches in "or", "and" and "unless". For these
 	// functions, the namespace is therefore matched with a regular expression, which is not copied. The exception is an
-	// expression that matches or groups by the namespace label, and so may need it.
+	// expression that needs the label: see [absentNeedsNamespace].
 	own := &equality
-	if isArgumentOfAbsent(path) && !c.joinsByNamespace {
+	if isArgumentOfAbsent(path) && !c.absentNeedsNamespace {
 		own = &literalRegexp
 	}
 	if !isConfined {
@@ -57,25 +54,6 @@ func (c *checker) confineSelector(selector *parser.VectorSelector, path []parser
 		keepMatcherOrder(selector)
 	}
 	return nil
-}
-
-// joinsByNamespace reports whether an expression lists the namespace label after "on" or "by". Such an expression may
-// rely on absent returning the namespace label, as it did in operator version 0.9. Without the label, "absent(a) and on
-// (namespace) b" would never fire, and "sum by (namespace) (a) == 0 or absent(b)" could return two series that collide
-// as alerts.
-func joinsByNamespace(expr parser.Expr) (found bool) {
-	parser.Inspect(expr, func(node parser.Node, _ []parser.Node) error {
-		var names []string
-		if join, ok := node.(*parser.BinaryExpr); ok && join.VectorMatching != nil && join.VectorMatching.On {
-			names = join.VectorMatching.MatchingLabels
-		}
-		if aggregation, ok := node.(*parser.AggregateExpr); ok && !aggregation.Without {
-			names = aggregation.Grouping
-		}
-		found = found || slices.Contains(names, namespaceLabel)
-		return nil
-	})
-	return found
 }
 
 // checkMetric validates the metric name of a selector, and counts the selector toward maxSelectors.
@@ -101,42 +79,4 @@ func metricOf(selector *parser.VectorSelector) (metric string) {
 		}
 	}
 	return metric
-}
-
-// isArgumentOfAbsent reports whether the selector with the given ancestors is the argument of absent or
-// absent_over_time. It looks through parentheses around the selector, as Prometheus does.
-func isArgumentOfAbsent(path []parser.Node) bool {
-	for _, ancestor := range slices.Backward(path) {
-		switch n := ancestor.(type) {
-		case *parser.ParenExpr, *parser.MatrixSelector:
-			continue
-		case *parser.Call:
-			return isAbsent(n)
-		}
-		return false
-	}
-	return false
-}
-
-func isAbsent(call *parser.Call) bool {
-	return call.Func.Name == "absent" || call.Func.Name == "absent_over_time"
-}
-
-// keepMatcherOrder prevents the PromQL printer from sorting the matchers of a selector that has several matchers for
-// the same label. Their order determines whether absent includes that label in its result. The function moves the
-// matchers into the selector's name, which is printed verbatim, so afterwards the selector can only be used for
-// printing.
-func keepMatcherOrder(selector *parser.VectorSelector) {
-	names := sets.New[string]()
-	var matchers []string
-	for _, m := range selector.LabelMatchers {
-		if m.Name != nameLabel || selector.Name == "" {
-			names.Insert(m.Name)
-			matchers = append(matchers, m.String())
-		}
-	}
-	if names.Len() < len(matchers) {
-		selector.Name += "{" + strings.Join(matchers, ",") + "}"
-		selector.LabelMatchers = nil
-	}
 }

@@ -28,7 +28,18 @@ func TestSelectorsAreConfined(t *testing.T) {
 		{`absent(a == 1) or absent_over_time(a[5m:1m])`, `absent(a{OWN} == 1) or absent_over_time(a{OWN}[5m:1m])`},
 		{`absent(a) and ignoring (namespace) b`, `absent(a{namespace=~"prod"}) and ignoring (namespace) b{OWN}`},
 		{`sum without (namespace) (a) or absent(a)`, `sum without (namespace) (a{OWN}) or absent(a{namespace=~"prod"})`},
+		{`sum(a) == 0 or absent(a)`, `sum(a{OWN}) == 0 or absent(a{namespace=~"prod"})`},
+		{`absent(a) and on () b`, `absent(a{namespace=~"prod"}) and on () b{OWN}`},
+		{`absent(a) and ignoring (pod) hour() > 8`, `absent(a{namespace=~"prod"}) and ignoring (pod) hour() > 8`},
+		{`absent(a) and vector(scalar(b))`, `absent(a{namespace=~"prod"}) and vector(scalar(b{OWN}))`},
+		{`absent(a) and (hour() and on () b)`, `absent(a{namespace=~"prod"}) and (hour() and on () b{OWN})`},
+		{`sum(absent(a)) or b`, `sum(absent(a{namespace=~"prod"})) or b{OWN}`},
+		{
+			`absent(a) and hour() > 8 and on () sum by (namespace) (b)`,
+			`absent(a{namespace=~"prod"}) and hour() > 8 and on () sum by (namespace) (b{OWN})`,
+		},
 		// These depend on that label, and keep the rule that version 0.9 wrote.
+		{`absent(a) and namespace:b:sum > 0`, `absent(a{OWN}) and namespace:b:sum{OWN} > 0`},
 		{`absent(a) and on (namespace) b`, `absent(a{OWN}) and on (namespace) b{OWN}`},
 		{`sum by (namespace) (a) or absent_over_time(a[5m])`, `sum by (namespace) (a{OWN}) or absent_over_time(a{OWN}[5m])`},
 		// Spellings of Prometheus 3 that have an older form.
