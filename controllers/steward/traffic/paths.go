@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -28,6 +29,16 @@ type Result struct {
 	// path and the Deployment's pods are not ready. If there are several, it names the first. It is empty if there is
 	// none.
 	Unready string
+	// Recheck is the delay after which a waiting path may be able to move without any further change in the cluster.
+	// It is zero if no path is waiting for time to pass.
+	Recheck time.Duration
+}
+
+// recheckAfter sets Recheck to the given delay, unless the delay is zero or an earlier recheck is already due.
+func (r *Result) recheckAfter(delay time.Duration) {
+	if delay > 0 && (r.Recheck == 0 || delay < r.Recheck) {
+		r.Recheck = delay
+	}
 }
 
 // Paths returns the paths that the route should have in this reconcile. A path whose backend changes stays on the old
@@ -61,7 +72,11 @@ func Paths(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choic
 		if isEarly {
 			out.Unready = cmp.Or(out.Unready, to.Service)
 		}
-		if staysOnOldBackend(app, snap, choice, from, to, target) {
+		stays := staysOnOldBackend(app, snap, choice, from, to, target)
+		if isEarly || stays {
+			out.recheckAfter(endpointWait(snap.PodsOf(app, target.Ref).Deployment, snap.Now))
+		}
+		if stays {
 			out.Waits = append(out.Waits, fmt.Sprintf("%s stays on %s:%d until the pods of %s:%d are ready",
 				path.Prefix, from.Service, from.Port, to.Service, to.Port))
 			// Keep the old backend. No entry is needed if the route does not list this exact prefix yet and a shorter
@@ -176,7 +191,7 @@ func lookup(paths []route.Path, prefix string) route.Path {
 }
 
 // takesOver reports whether requests can be moved to a process. This is the case when at least half of its pods are
-// updated and ready, or when the spec sets its replicas to zero.
+// updated and ready and its Service has had time to list them, or when the spec sets its replicas to zero.
 //
 // The threshold is a compromise. The first ready pod alone might be overloaded. Waiting for all pods would be too late,
 // because a rolling update terminates the last old pod soon after the last new pod becomes ready.
@@ -193,7 +208,7 @@ func takesOver(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	// The status does not count the pods that are both updated and ready. Assuming that all old pods are ready gives a
 	// lower bound.
 	ready := d.Status.ReadyReplicas - (d.Status.Replicas - d.Status.UpdatedReplicas)
-	return isAtLeastHalf(d, ready)
+	return isAtLeastHalf(d, ready) && endpointWait(d, snap.Now) == 0
 }
 
 // turnsBack reports whether a path should move back to the port of the old pods. This is the case when the route

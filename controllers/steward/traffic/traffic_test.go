@@ -1,7 +1,9 @@
 package traffic_test
 
 import (
+	"fmt"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
@@ -10,6 +12,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
@@ -84,6 +87,74 @@ func TestRouteMovesWithHalfOfThePods(t *testing.T) {
 	now = traffic.Paths(f.App, f.Snap, choice, running, nil)
 	f.Expect(now.Paths).To(ConsistOf(route.Path{Prefix: "/", Service: "shop", Port: 80}))
 	f.Expect(now.Waits).To(BeEmpty())
+}
+
+func TestRouteWaitsForEndpoints(t *testing.T) {
+	const worker = "workers: [{name: %s, path: /api, ports: [{name: http, containerPort: 4000}]}]"
+	workload := route.Path{Prefix: "/", Service: "shop", Port: 8080}
+	for name, c := range map[string]struct {
+		edit    string
+		current []route.Path
+		oldPods int32
+		moved   route.Path
+	}{
+		"a new port": {
+			edit:    "workload: {ports: " + front + "}",
+			current: []route.Path{workload},
+			oldPods: 1,
+			moved:   route.Path{Prefix: "/", Service: "shop", Port: 80},
+		},
+		"a renamed worker": {
+			edit:    fmt.Sprintf(worker, "rest"),
+			current: []route.Path{workload, {Prefix: "/api", Service: "shop-api", Port: 4000}},
+			moved:   route.Path{Prefix: "/api", Service: "shop-rest", Port: 4000},
+		},
+		"a path of another route": {
+			edit:    "route: {path: /shop}",
+			current: []route.Path{{Prefix: "/shop", Service: "shop", Port: 8080}},
+			moved:   route.Path{Prefix: "/api", Service: "shop-api", Port: 4000},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := stewardtest.New(t, "workload: {replicas: 1, ports: [{name: http, containerPort: 8080}]}\n"+
+				"route: {hostnames: [a.example.com]}\n"+fmt.Sprintf(worker, "api"))
+			f.Applied()
+			f.Snap.Routes = [][]route.Path{c.current}
+			f.Edit(c.edit)
+			f.Applied()
+			for ref, pods := range f.Snap.Processes {
+				pods.Service = &corev1.Service{Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 4000}}}}
+				f.Snap.SetPods(f.App, ref, pods)
+			}
+			paths := func() traffic.Result {
+				choice := rollout.Choose(f.App, f.Snap)
+				return traffic.Paths(f.App, f.Snap, choice, choice.RunningProcesses(f.App, f.Snap), []string{"/api"})
+			}
+			readyAt := f.Snap.Now
+			target := f.Snap.PodsOf(f.App, kinds.Deployment.Named(c.moved.Service)).Deployment
+			target.Status = appsv1.DeploymentStatus{
+				Replicas:          c.oldPods + 1,
+				UpdatedReplicas:   1,
+				ReadyReplicas:     c.oldPods + 1,
+				AvailableReplicas: c.oldPods,
+				Conditions: []appsv1.DeploymentCondition{
+					{Type: appsv1.DeploymentProgressing, LastUpdateTime: metav1.NewTime(readyAt)},
+				},
+			}
+
+			f.Snap.Now = readyAt.Add(time.Second)
+			f.Expect(paths().Paths).NotTo(ContainElement(c.moved), "the new pod has only just become ready")
+			f.Expect(paths().Recheck).To(Equal(3 * time.Second))
+
+			f.Snap.Now = f.Snap.Now.Add(paths().Recheck)
+			f.Expect(paths().Paths).To(ContainElement(c.moved), "the delay has passed")
+			f.Expect(paths().Recheck).To(BeZero())
+
+			f.Snap.Now = readyAt.Add(-time.Hour)
+			target.Status.AvailableReplicas++
+			f.Expect(paths().Paths).To(ContainElement(c.moved), "the pod is available, and the operator's clock is slow")
+		})
+	}
 }
 
 func TestRouteDoesNotWait(t *testing.T) {

@@ -29,6 +29,9 @@ func Remember(ctx context.Context, w *status.Writer, snap *live.Snapshot, d *Dec
 	if d.AwaitsSibling {
 		w.RequeueAfter(status.PollInterval)
 	}
+	if d.Recheck > 0 {
+		w.RequeueAfter(d.Recheck)
+	}
 	service := snap.Workload.Service
 	text := d.Stored.text()
 	if service == nil || service.Annotations[annotationRecord] == text {

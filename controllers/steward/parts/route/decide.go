@@ -40,6 +40,8 @@ type Decision struct {
 	// AwaitsSibling is true if a path or its protection is kept until another Application takes over that path. The
 	// other Application's status is not watched, so the operator has to poll.
 	AwaitsSibling bool
+	// Recheck, if not zero, is the delay after which a waiting path may be able to move to its new backend.
+	Recheck time.Duration
 	// Former determines what happens to the old route after a change between HTTPRoute and Ingress.
 	Former Former
 	// Blocked, if not nil, is the reason why the route cannot be applied. Existing routes keep serving requests.
@@ -120,6 +122,7 @@ func (d *Decision) decidePaths(
 	result := traffic.Paths(app, snap, choice, running, facts.contestedPrefixes(app, d.Proxy))
 	d.Paths = result.Paths
 	d.Notes = result.Waits
+	d.Recheck = result.Recheck
 	if result.Unready != "" {
 		d.Incomplete = spec.Progressing("the pods of Deployment %s to become ready before the route sends requests "+
 			"to them", result.Unready)
