@@ -3,16 +3,28 @@
 package releases_test
 
 import (
-	"reflect"
 	"slices"
 
 	. "github.com/onsi/gomega"
 	eventsv1 "k8s.io/api/events/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
+
+// removePhases removes status.phase from each Application with warnings, before the operator starts. The operator then
+// has to save each of these statuses, even if none of the warnings was reworded.
+func (u upgrade) removePhases() {
+	withoutPhase := client.RawPatch(types.MergePatchType, []byte(`{"status": {"phase": null}}`))
+	for _, stored := range u.stored.Cluster.ofKind("Application") {
+		if len(u.warnings(stored)) > 0 {
+			u.Expect(u.Admin.Status().Patch(u.t.Context(), stored.DeepCopy(), withoutPhase)).To(Succeed())
+		}
+	}
+}
 
 // storedWarningsAreRewritten waits until the operator has saved a new status for each Application with warnings. Later
 // steps annotate the Applications. A concurrent annotation would make the first status update conflict, and the operator
@@ -20,8 +32,7 @@ import (
 func (u upgrade) storedWarningsAreRewritten() {
 	u.eventually(func(now *fixture, problem report) {
 		for key, stored := range u.stored.Cluster.ofKind("Application") {
-			isUnchanged := reflect.DeepEqual(field(stored, "status"), field(now.Cluster[key], "status"))
-			if len(u.warnings(stored)) > 0 && isUnchanged {
+			if len(u.warnings(stored)) > 0 && field(now.Cluster[key], "status", "phase") == nil {
 				problem("%s still has its stored status", key)
 			}
 		}

@@ -36,6 +36,7 @@ var steps = []struct {
 	run   func(upgrade)
 }{
 	{"definitions keep all stored fields", "0.1", upgrade.definitionsKeepFields},
+	{"statuses with warnings are marked as unsaved", "0.9", upgrade.removePhases},
 	{"the operator starts", "0.1", upgrade.startOperator},
 	{"deletions that had begun end", "0.1", upgrade.pendingDeletionsEnd},
 	{"statuses with warnings are rewritten", "0.9", upgrade.storedWarningsAreRewritten},
