@@ -54,3 +54,6 @@
 
 - version: "0.9"
   commit: b3560e61344cd8e8f9790932936940d59e14d85c
+
+- version: "0.10"
+  commit: 5ffbf453cfc9bc79a793dbf8b399bfd276b5eeb5
