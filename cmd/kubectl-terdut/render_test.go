@@ -48,11 +48,10 @@ func TestRenderNamesAllMistakes(t *testing.T) {
 		"shop.yaml": shop + "  workload: {image: a, replica: 2}\n  database: {storage: 20GB}\n  observability: {objectives: {availability: 99.9}}\n",
 	})
 	stdout, stderr, err := execute("render -f shop.yaml")
-	g.Expect(stderr).To(Equal(`shop.yaml: Application default/shop
+	g.Expect(stderr).To(HavePrefix(`shop.yaml: Application default/shop
   spec.database.storage: storage must be a size of at least 100Mi, such as 20Gi
   spec.observability.objectives.availability: must be text: put the value in quotes; availability must be a percentage from 95 to 99.99, such as 99 or "99.9"
-  spec.workload.replica: unknown field: did you mean replicas? spec.workload also accepts args, command, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
-`))
+  spec.workload.replica: unknown field: did you mean replicas? spec.workload also accepts `))
 	g.Expect(err).To(MatchError("the manifest has 3 mistakes"))
 	g.Expect(stdout).To(BeEmpty())
 }

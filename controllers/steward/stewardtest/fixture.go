@@ -1,9 +1,11 @@
 package stewardtest
 
 import (
+	"encoding/json"
 	"testing"
 	"time"
 
+	jsonpatch "github.com/evanphx/json-patch/v5"
 	"github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -21,6 +23,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
@@ -89,10 +92,28 @@ func New(t *testing.T, manifest string) *Fixture {
 	f.App.Spec.Tier = v1alpha1.TierStandard
 	f.Facts.Cache.Pods.Hash = "cache"
 	f.Expect(yaml.UnmarshalStrict([]byte(manifest), &f.App.Spec)).To(gomega.Succeed())
+	f.provideSources()
+	return f
+}
+
+// provideSources simulates that all objects that the spec refers to exist, and contain the keys of a data service.
+func (f *Fixture) provideSources() {
 	for _, ref := range spec.Sources(f.App) {
 		f.Snap.Keys[ref] = sets.New("uri", "connection_string", "host", "port", "username", "password", "dbname")
 	}
-	return f
+}
+
+// Change applies a change from package fields to the Application. Unlike [Fixture.Edit], it replaces lists as a whole,
+// and provides the objects that the new spec refers to.
+func (f *Fixture) Change(change fields.Change) {
+	patch, err := change.Patch()
+	f.Expect(err).NotTo(gomega.HaveOccurred())
+	current, err := json.Marshal(f.App)
+	f.Expect(err).NotTo(gomega.HaveOccurred())
+	patched, err := jsonpatch.MergePatch(current, patch)
+	f.Expect(err).NotTo(gomega.HaveOccurred())
+	f.App = objects.Parse[v1alpha1.Application](f.T, string(patched))
+	f.provideSources()
 }
 
 // Given unmarshals YAML into the fixture's simulated cluster state. The YAML can set fields of the snapshot, the facts

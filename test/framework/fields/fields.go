@@ -1,9 +1,10 @@
 // Package fields provides test cases that change each field of an Application's spec, together with the expected
-// effect. The integration tests of the operator and of `kubectl terdut plan` share them with the simulation in
-// test/sim/histories.
+// effect. The tests in this package check that each field has a change, and that each change is rendered. The tests of
+// `kubectl terdut plan` and `history`, and the simulation in test/sim/histories, apply the same changes.
 package fields
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -27,7 +28,7 @@ type Sequence struct {
 //     Value replaces the whole list.
 //   - Value is the new value in YAML.
 //   - Object identifies the Kubernetes object to inspect afterwards, as "apiVersion Kind name".
-//   - Shows is a JSONPath template to evaluate on that object, and Want is the expected result.
+//   - JSONPath is a template to evaluate on that object, and Want is the expected result.
 type Change struct{ Path, Value, Object, JSONPath, Want string }
 
 // Patch returns the change as a JSON merge patch.
@@ -49,6 +50,7 @@ const web = "workload: {image: example.com/shop:1, ports: [{name: http, containe
 const (
 	workload  = "apps/v1 Deployment shop"
 	container = "{.spec.template.spec.containers[0]"
+	initial   = "{.spec.template.spec.initContainers[*]"
 	readOnly  = "{..containers[0].securityContext.readOnlyRootFilesystem}"
 	postgres  = "postgresql.cnpg.io/v1 Cluster shop-db"
 	rabbit    = "rabbitmq.com/v1beta1 RabbitmqCluster shop-queue"
@@ -68,7 +70,23 @@ const (
 	itself    = "platform.steward.sh/v1alpha1 Application shop"
 )
 
-// Together, these sequences change each field of an Application's spec once.
+// All contains the sequences by name. Together, they change each field of an Application's spec once.
+var All = map[string]Sequence{
+	"workload": Workload, "sidecars": Sidecars, "data": Data, "processes": Processes,
+	"route": Route, "ingress": Ingress, "volume": Volume,
+}
+
+// Changes returns the changes of all sequences, in a fixed order.
+func Changes() (changes []Change) {
+	for _, name := range slices.Sorted(maps.Keys(All)) {
+		changes = append(changes, All[name].Changes...)
+	}
+	return changes
+}
+
+// sidecar returns a list with one sidecar that has the given additional fields.
+func sidecar(fields string) string { return "[{name: proxy, image: 'proxy:2', " + fields + "}]" }
+
 var (
 	// Workload changes the main workload and the general settings, such as the tier and observability.
 	Workload = Sequence{"{tier: development, " + web + ", database: {secretRef: {name: own}}, cache: {secretRef: {name: own}}, queue: {secretRef: {name: own}}}", []Change{
@@ -126,8 +144,6 @@ var (
 		{"workload.priorityClassName", "high", workload, "{..priorityClassName}", "high"},
 		{"workload.generate", "[{name: SECRET_KEY, format: hex}]", workload, container + ".envFrom[0].secretRef.name}", "shop.secret-key"},
 		{"workload.scratch", "[{name: shm, path: /dev/shm, memory: true, size: 64Mi}]", workload, "{..emptyDir.sizeLimit}", "64Mi"},
-		{"workload.sidecars", "[{name: nginx, image: 'nginx:1', ports: [{name: front, containerPort: 88}], files: {/etc/nginx.conf: a}}]",
-			"v1 Service shop", "{.spec.ports[*].port}", "9090 9091 88"},
 		{"workload.serviceAccountAnnotations", "{a: b}", "v1 ServiceAccount shop", "{.metadata.annotations.a}", "b"},
 		{"network.allowFrom[].application", "[{application: web}]", isolation, allowed + ".podSelector.matchLabels.*}", "web"},
 		{"network.allowFrom[].namespace", "[{application: web, namespace: hr}]", isolation, allowed + ".namespaceSelector.*.*}", "hr"},
@@ -136,6 +152,26 @@ var (
 		{"workload.replicas", "2", workload, "{.spec.replicas}", "2"},
 		{"tier", "standard", "v1 ConfigMap shop", "{.data.APP_TIER}", "standard"},
 		{"suspended", "true", workload, "{.spec.replicas}", "0"},
+	}}
+	// Sidecars changes each field of a sidecar of the workload. The sidecars of the other processes have the same type,
+	// and are changed as a whole in [Processes].
+	Sidecars = Sequence{"{tier: development, " + web + "}", []Change{
+		{"workload.sidecars[].name", "[{name: proxy, image: 'proxy:1'}]", workload, initial + ".name}", "proxy"},
+		{"workload.sidecars[].image", sidecar(""), workload, initial + ".image}", "proxy:2"},
+		{"workload.sidecars[].command", sidecar("command: [run]"), workload, initial + ".command[*]}", "run"},
+		{"workload.sidecars[].args", sidecar("args: [now]"), workload, initial + ".args[*]}", "now"},
+		{"workload.sidecars[].env", sidecar("env: [{name: A, value: b}]"), workload, initial + ".env[*].value}", "b"},
+		{"workload.sidecars[].resources", sidecar("resources: {requests: {cpu: 2}}"),
+			workload, initial + ".resources.requests.cpu}", "2"},
+		{"workload.sidecars[].ports", sidecar("ports: [{name: front, containerPort: 88}]"),
+			"v1 Service shop", "{.spec.ports[*].port}", "8080 88"},
+		{"workload.sidecars[].healthCheck", sidecar("healthCheck: {command: [ping]}"),
+			workload, initial + ".startupProbe.exec.command[*]}", "ping"},
+		{"workload.sidecars[].files", sidecar("files: {/etc/proxy: a}"), workload, "{..mountPath}", "/etc/proxy"},
+		{"workload.sidecars[].secretFiles", sidecar("secretFiles: {/tls: own}"), workload, "{..secretName}", "own"},
+		{"workload.sidecars[].runAsUser", sidecar("runAsUser: 33"), workload, initial + "..runAsUser}", "33"},
+		{"workload.sidecars[].readOnlyRootFilesystem", sidecar("readOnlyRootFilesystem: true"),
+			workload, initial + "..readOnlyRootFilesystem}", "true"},
 	}}
 	// Data changes the database, the cache and the queue.
 	Data = Sequence{"{tier: development, database: {}, cache: {}, queue: {}}", []Change{

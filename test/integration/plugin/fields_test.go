@@ -34,10 +34,7 @@ func TestPlanOfEachField(t *testing.T) {
 		t.Skip("make transitions runs it alone: it installs the Gateway API, which other tests need to be missing")
 	}
 	installPrerequisites(t)
-	for name, sequence := range map[string]fields.Sequence{
-		"workload": fields.Workload, "data": fields.Data, "processes": fields.Processes, "route": fields.Route, "ingress": fields.Ingress,
-		"volume": fields.Volume,
-	} {
+	for name, sequence := range fields.All {
 		t.Run(name, func(t *testing.T) {
 			x := env.New(t, refserver.Options{})
 			x.Create(testenv.NewBackupStore(x.Tenant), secretWith(x.Tenant, "own", "uri", "connection_string"), secretWith(x.Tenant, "other", "uri", "connection_string"))

@@ -3,18 +3,12 @@
 package steward_test
 
 import (
-	"maps"
-	"os"
-	"slices"
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
@@ -90,38 +84,4 @@ func (w *world) checkStalledIngress() {
 		w.AwaitCondition(w.app, "RouteReady", step.condition)
 		w.Eventually(shows).Should(Equal(step.want))
 	}
-}
-
-// TestEachFieldHasAChange fails if a field of the spec has no change. TestPlanOfEachField of the plugin applies the changes.
-func TestEachFieldHasAChange(t *testing.T) {
-	raw, err := os.ReadFile(testenv.Path("config", "crd", "platform.steward.sh_applications.yaml"))
-	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	definition := &apiextensionsv1.CustomResourceDefinition{}
-	NewWithT(t).Expect(yaml.Unmarshal(raw, definition)).To(Succeed())
-	spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
-	var changed []string
-	for _, f := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes, fields.Ingress.Changes, fields.Volume.Changes) {
-		changed = append(changed, f.Path)
-	}
-	all := fieldsBelow(&spec, "", changed)
-	NewWithT(t).Expect(all).To(ConsistOf(changed), "each field of the spec has one change")
-}
-
-// fieldsBelow returns the fields of a schema, without those that have only one possible value.
-// It does not look into a field that is changed as a whole.
-func fieldsBelow(schema *apiextensionsv1.JSONSchemaProps, path string, whole []string) []string {
-	var out []string
-	switch {
-	case len(schema.Enum) == 1:
-	case slices.Contains(whole, path), len(schema.Properties) == 0 && schema.Items == nil:
-		out = []string{path}
-	case schema.Items != nil:
-		out = fieldsBelow(schema.Items.Schema, path+"[]", whole)
-	default:
-		for _, name := range slices.Sorted(maps.Keys(schema.Properties)) {
-			property := schema.Properties[name]
-			out = append(out, fieldsBelow(&property, strings.TrimPrefix(path+"."+name, "."), whole)...)
-		}
-	}
-	return out
 }

@@ -60,7 +60,7 @@ var variations = []string{
 
 // fieldEdits has an edit of each field of an Application.
 var fieldEdits = func() (edits []string) {
-	for _, c := range slices.Concat(fields.Workload.Changes, fields.Data.Changes, fields.Processes.Changes, fields.Route.Changes, fields.Ingress.Changes, fields.Volume.Changes) {
+	for _, c := range fields.Changes() {
 		path, _, _ := strings.Cut(c.Path, "[]")
 		edits = append(edits, path+": "+c.Value)
 	}

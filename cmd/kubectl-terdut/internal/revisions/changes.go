@@ -161,6 +161,8 @@ func podFields(template *corev1ac.PodTemplateSpecApplyConfiguration) fields {
 		f["ports"] += template.Annotations[spec.AnnotationAppProtocol+ptr.Deref(port.Name, "")]
 	}
 	f.setSources(main.EnvFrom)
+	// Only a volume that is not shared gives the pods an affinity to each other.
+	f.set("volume", ptr.Deref(pod.Affinity, corev1ac.AffinityApplyConfiguration{}).PodAffinity)
 	f.setVolumes(pod)
 	return f
 }

@@ -1,28 +1,39 @@
 package revisions
 
 import (
+	"cmp"
 	"encoding/json"
+	"slices"
+	"strings"
 	"testing"
+	"unicode"
 
 	. "github.com/onsi/gomega"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	specfields "git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
 )
 
 // recorded returns the processes of the fixture's spec, as they come out of a record.
 func recorded(f *stewardtest.Fixture) []revision.Process {
+	if f.App.Spec.Workload == nil {
+		return nil
+	}
 	var content revision.Content
 	for _, p := range spec.Processes(f.App) {
 		switch p.Kind {
 		case kinds.Deployment:
 			template, _ := process.WantedTemplate(f.App, f.Snap, p)
-			deployment := appsv1ac.DeploymentSpec().WithTemplate(template)
+			strategy := child.DeploymentStrategy(process.SizeInSpec(f.App, f.Snap, p).Recreate)
+			deployment := appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(strategy)
 			content.Processes = append(content.Processes, revision.Process{Name: p.Name, Deployment: deployment})
 		case kinds.CronJob:
 			content.Processes = append(content.Processes, revision.Process{Name: p.Name, CronJob: process.CronJobSpec(f.App, f.Snap, p)})
@@ -83,6 +94,56 @@ jobs: [{name: tidy, schedule: '0 3 * * *', args: [tidy]}]`
 		})
 	}
 }
+
+// TestHistoryNamesEachField fails if changing a field creates a revision, but the history does not name that field.
+func TestHistoryNamesEachField(t *testing.T) {
+	// These fields are shown under the name of their effect.
+	shownAs := map[string]string{
+		"workload.injectCredentials": "database",
+		"workload.sidecars[].name":   "added",
+		"workers[].name":             "added",
+		"jobs[].name":                "added",
+		"workers[].path":             "added",
+	}
+	// These fields are not part of a revision. Their changes create one only because they replace a whole list.
+	unversioned := []string{"workers[].scaling"}
+	for name, sequence := range specfields.All {
+		t.Run(name, func(t *testing.T) {
+			f := stewardtest.New(t, sequence.Spec)
+			for _, change := range sequence.Changes {
+				earlier, before := record(f, 1), recorded(f)
+				f.Change(change)
+				later, after := record(f, 2), recorded(f)
+				if earlier.ID == later.ID || slices.Contains(unversioned, change.Path) {
+					continue
+				}
+				r := &Revisions{app: f.App, processes: map[int64][]revision.Process{1: before, 2: after}}
+				words := strings.FieldsFunc(strings.Join(r.changes(earlier, later), " "), isNotLetter)
+				f.Expect(words).To(ContainElement(cmp.Or(shownAs[change.Path], fieldName(change.Path))),
+					"history does not name %s: add the field to changes.go", change.Path)
+			}
+		})
+	}
+}
+
+// record returns the record that the operator would store for the fixture's spec, after its migration.
+func record(f *stewardtest.Fixture, number int64) *revision.Record {
+	r := &revision.Record{Key: revision.Key{Number: number, ID: rollout.Choose(f.App, f.Snap).Wanted.ID}}
+	if f.App.Spec.Migration != nil {
+		r.Migration.ID = rollout.MigrationID(f.App, f.Snap)
+	}
+	return r
+}
+
+// fieldName returns the name under which the history shows a field: its first element below the process or sidecar.
+func fieldName(path string) string {
+	for _, owner := range []string{"workload.sidecars[].", "workload.", "workers[].", "jobs[]."} {
+		path = strings.TrimPrefix(path, owner)
+	}
+	return strings.FieldsFunc(path, isNotLetter)[0]
+}
+
+func isNotLetter(r rune) bool { return !unicode.IsLetter(r) }
 
 func TestHistoryShowsAMigrationOnlyWhereOneRan(t *testing.T) {
 	a := revision.Migration{ID: "a", Result: revision.Succeeded}
