@@ -74,6 +74,21 @@ func firstUnready(pod *corev1.Pod) *Unready {
 	return nil
 }
 
+// RunningInitContainer returns the name of an init container that is still running in one of the pods, and "" if there
+// is none. It ignores sidecars and terminating pods.
+func RunningInitContainer(pods []corev1.Pod) string {
+	for i := range pods {
+		pod := &pods[i]
+		for _, s := range pod.Status.InitContainerStatuses {
+			isSidecar := containerNamed(pod, s.Name).RestartPolicy != nil
+			if s.State.Running != nil && !isSidecar && pod.DeletionTimestamp == nil {
+				return s.Name
+			}
+		}
+	}
+	return ""
+}
+
 // describeCheck describes a probe for use in a status message. It omits the query string of an HTTP probe and the
 // command of an exec probe, because they may contain secrets. probe may be nil.
 func describeCheck(container *corev1.Container, probe *corev1.Probe) string {

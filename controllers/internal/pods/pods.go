@@ -248,10 +248,13 @@ func awaitedReadiness(d *appsv1.Deployment, pods []corev1.Pod, evicted *corev1.P
 		selector += "," + hashLabel + "=" + pods[0].Labels[hashLabel]
 	}
 	describe := fmt.Sprintf(". For details, run kubectl -n %s describe pods -l %s", d.Namespace, selector)
-	switch unready := FindUnready(pods); {
+	switch unready, initializing := FindUnready(pods), RunningInitContainer(pods); {
 	case unready != nil:
 		problem.Message += fmt.Sprintf(", and %s. Check its logs with kubectl -n %s logs -l %s -c %s",
 			unready.Message, d.Namespace, selector, unready.Container)
+	case initializing != "":
+		problem.Message += fmt.Sprintf(", and init container %s has not finished. Check its logs with "+
+			"kubectl -n %s logs -l %s -c %[1]s", initializing, d.Namespace, selector)
 	case failsCheck:
 		problem.Message += ", and others fail their health check" + describe
 	case problem.Reason == notReady:

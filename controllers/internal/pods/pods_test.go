@@ -135,7 +135,9 @@ func TestSidecarIsNamed(t *testing.T) {
 		"name: nginx, state: {waiting: {reason: ErrImagePull}}": "ImagePullFailed: the image of container nginx cannot be pulled. " +
 			"Check the image name and the pull secrets. For details, run kubectl -n oncall events --types=Warning",
 		"name: nginx, ready: true, state: {running: {}}": "RolloutInProgress: " + waiting,
-		"name: wait, state: {running: {}}":               "RolloutInProgress: " + waiting,
+		"name: wait, state: {running: {}}": "RolloutInProgress: " + waiting +
+			", and init container wait has not finished. Check its logs with kubectl -n oncall logs -l app=terdut -c wait",
+		"name: wait, ready: true, restartCount: 1, state: {terminated: {exitCode: 0}}": "RolloutInProgress: " + waiting,
 	} {
 		pod := podWith(t, "{initContainerStatuses: [{"+state+"}]}")
 		pod.Spec.InitContainers = []corev1.Container{{Name: "wait"}, {Name: "nginx", RestartPolicy: ptr.To(corev1.ContainerRestartPolicyAlways)}}
