@@ -311,9 +311,10 @@ func Scheme() *runtime.Scheme {
 }
 
 // NewManager returns a manager with two additions. It logs writes to the API server at the debug level. Its clients and
-// caches also keep working if a custom resource contains a value that cannot be decoded.
+// caches also keep working if a custom resource contains a value that cannot be decoded, and they mark a resource whose
+// spec has an unknown field, so that the controllers leave it alone.
 func NewManager(cfg *rest.Config, options ctrl.Options) (ctrl.Manager, error) {
-	cfg = decode.Config(cfg, options.Scheme, ctrl.Log.WithName("decode"))
+	cfg = decode.StrictConfig(cfg, options.Scheme, ctrl.Log.WithName("decode"))
 	cfg.Wrap(logging.KubernetesWrites)
 	return ctrl.NewManager(cfg, options)
 }

@@ -4,6 +4,8 @@
 // A floating-point number that the API server accepts as an integer, such as 55.00000000000001, is rounded to that
 // integer. Any other undecodable value is omitted, and [Check] then returns an error for the object. The object in the
 // cluster is never modified.
+//
+// With [StrictConfig], Check also fails for an object whose spec has a field that this version does not know.
 package decode
 
 import (
@@ -24,16 +26,22 @@ const (
 	// deliberately invalid. Users therefore cannot set it, and the API server rejects any update that would write the
 	// incomplete object back.
 	annotation = "unreadable fields"
-	// maxNamed is the maximum number of omitted fields that the annotation lists by name.
+	// unknownAnnotation is the same for the fields of a spec that the Go type lacks.
+	unknownAnnotation = "unknown fields"
+	// maxNamed is the maximum number of omitted fields that an annotation lists by name.
 	maxNamed = 5
 	// tolerance is how far a number may differ from an integer, relative to its size, for the API server to accept it
 	// as that integer.
 	tolerance = 1e-9
 )
 
-// Check returns an error that names the fields which were omitted from an object because they could not be decoded. It
-// returns nil if the object is complete.
+// Check returns an error that names the fields which were omitted from an object because they are unknown or could not
+// be decoded. It returns nil if the object is complete.
 func Check(o metav1.Object) error {
+	if fields := o.GetAnnotations()[unknownAnnotation]; fields != "" {
+		return fmt.Errorf("this version of the operator does not know %s. Ask the platform team to upgrade the operator",
+			fields)
+	}
 	fields := o.GetAnnotations()[annotation]
 	if fields == "" {
 		return nil
@@ -82,17 +90,22 @@ func convert(content, typed any) error {
 // an annotation and returns the error from [Check].
 func repair(o *unstructured.Unstructured, goType reflect.Type) error {
 	_, omitted := repairValue(o.Object, "", acceptedBy(goType))
+	mark(o, annotation, omitted)
+	return Check(o)
+}
+
+// mark lists the paths of omitted fields in the given annotation of an object. It does nothing if there are none.
+func mark(o *unstructured.Unstructured, key string, omitted []string) {
 	if len(omitted) == 0 {
-		return nil
+		return
 	}
 	fields := strings.Join(omitted[:min(len(omitted), maxNamed)], ", ")
 	if len(omitted) > maxNamed {
 		fields += fmt.Sprintf(" and %d more", len(omitted)-maxNamed)
 	}
-	annotations := map[string]string{annotation: fields}
+	annotations := map[string]string{key: fields}
 	maps.Copy(annotations, o.GetAnnotations())
 	o.SetAnnotations(annotations)
-	return Check(o)
 }
 
 // repairValue returns the decodable part of a JSON value, and the paths of the fields that it had to omit. It modifies

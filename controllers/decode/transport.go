@@ -36,12 +36,22 @@ var resourcePath = regexp.MustCompile(`/apis/([^/]+)/([^/]+)/(?:namespaces/[^/]+
 // UnmarshalJSON method on the API types would also work, but every program that imports those types would then receive
 // incomplete objects.
 func Config(config *rest.Config, scheme *runtime.Scheme, log logr.Logger) *rest.Config {
+	return wrap(config, scheme, log, false)
+}
+
+// StrictConfig is like [Config], but [Check] also fails for an object whose spec has a field that its Go type lacks.
+// The operator uses it, so that it does not apply a spec that it understands only in part.
+func StrictConfig(config *rest.Config, scheme *runtime.Scheme, log logr.Logger) *rest.Config {
+	return wrap(config, scheme, log, true)
+}
+
+func wrap(config *rest.Config, scheme *runtime.Scheme, log logr.Logger, isStrict bool) *rest.Config {
 	kinds := map[schema.GroupVersionResource]kind{}
 	types := scheme.AllKnownTypes()
 	for name, object := range types {
 		list := types[name.GroupVersion().WithKind(name.Kind+"List")]
 		if list != nil && !clientgoscheme.Scheme.Recognizes(name) {
-			kinds[name.GroupVersion().WithResource(plural(name.Kind))] = kind{object: object, list: list, log: log}
+			kinds[name.GroupVersion().WithResource(plural(name.Kind))] = kind{object: object, list: list, log: log, isStrict: isStrict}
 		}
 	}
 	config = rest.CopyConfig(config)
@@ -123,6 +133,16 @@ func (b *body) Read(p []byte) (int, error) {
 type kind struct {
 	object, list reflect.Type
 	log          logr.Logger
+	// isStrict is true if objects with unknown fields in their spec are marked.
+	isStrict bool
+}
+
+// isComplete reports whether a response can be decoded into target without omitting anything that must be reported.
+func (k kind) isComplete(raw []byte, target any) bool {
+	if utiljson.Unmarshal(raw, target) != nil {
+		return false
+	}
+	return !k.isStrict || !hasUnknownFields(raw, k.object)
 }
 
 // readAll reads the response to a request other than a watch, and repairs it if it cannot be decoded into goType. It
@@ -134,7 +154,7 @@ func (k kind) readAll(from io.Reader, goType reflect.Type) ([]byte, error) {
 		return nil, err
 	case len(raw) == 0:
 		return nil, io.EOF
-	case utiljson.Unmarshal(raw, reflect.New(goType).Interface()) == nil:
+	case k.isComplete(raw, reflect.New(goType).Interface()):
 		return raw, nil
 	}
 	return k.repairDocument(raw)
@@ -149,7 +169,7 @@ func (k kind) readEvent(from *json.Decoder) ([]byte, error) {
 	typed := struct {
 		Object any `json:"object"`
 	}{reflect.New(k.object).Interface()}
-	if utiljson.Unmarshal(raw, &typed) == nil {
+	if k.isComplete(raw, &typed) {
 		return raw, nil
 	}
 	event := &metav1.WatchEvent{}
@@ -178,6 +198,9 @@ func (k kind) repairDocument(raw []byte) ([]byte, error) {
 	for _, item := range items {
 		content, _ := item.(map[string]any)
 		o := &unstructured.Unstructured{Object: content}
+		if k.isStrict {
+			markUnknownFields(o, k.object)
+		}
 		if err := repair(o, k.object); err != nil {
 			k.log.Info("object is incomplete", "kind", o.GetKind(), "namespace", o.GetNamespace(), "name", o.GetName(), "error", err)
 		}
