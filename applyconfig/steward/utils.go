@@ -60,6 +60,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.MetricsApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Migration"):
 		return &stewardv1alpha1.MigrationApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Mount"):
+		return &stewardv1alpha1.MountApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Network"):
 		return &stewardv1alpha1.NetworkApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("NetworkPeer"):

@@ -43,6 +43,7 @@ modules:
       cacheImage: ""
       certificateIssuer: ""
       dataNodes: {}
+      databaseStorageClass: ""
       gateway: ""
       gatewayListener: ""
       imageCatalog: ""

@@ -102,6 +102,9 @@ modules:
       # -- Storage class for volumes that set `shared`. It must support ReadWriteMany. Default: the value of
       # `storageClass`.
       sharedStorageClass: ""
+      # -- Storage class for new and restored databases. Existing databases keep their class. Default: the value of
+      # `storageClass`.
+      databaseStorageClass: ""
       # -- Storage class for databases, queues and volumes. Default: the cluster's default class.
       storageClass: ""
       # -- `nodeSelector` and `tolerations` for new databases, caches and queues. They do not apply in sandboxes, and

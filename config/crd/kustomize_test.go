@@ -18,9 +18,12 @@ import (
 // placeholder is the value of every string, and the name of the image, ConfigMap, Secret and namespace.
 const placeholder = "shop"
 
-// excluded matches the fields that config/kustomize leaves alone: a Secret that the operator creates, and an image whose
-// change would request a promotion.
-var excluded = regexp.MustCompile(`/webhookSecretName$|/promotion/image$`)
+// claim is a PersistentVolumeClaim with the name that all fields refer to.
+const claim = "---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: shop, namespace: shop}}"
+
+// excluded matches the fields that config/kustomize leaves alone: a Secret that the operator creates, an image whose
+// change would request a promotion, and a SecretProviderClass, which is not a Secret.
+var excluded = regexp.MustCompile(`/webhookSecretName$|/promotion/image$|/secretProviderClass$`)
 
 // TestKustomizeReachesEveryField fills each string of each kind, and checks which of them Kustomize changes.
 func TestKustomizeReachesEveryField(t *testing.T) {
@@ -44,6 +47,11 @@ func TestKustomizeReachesEveryField(t *testing.T) {
 	}
 }
 
+func TestKustomizeRenamesAMountedClaim(t *testing.T) {
+	values := kustomize(t, "namePrefix: staging-", "{}")
+	NewWithT(t).Expect(values["Application/workload/mounts/claim"]).To(Equal("staging-shop"))
+}
+
 func TestKustomizeReachesSecretFilesAsDocumented(t *testing.T) {
 	g := NewWithT(t)
 	page, err := os.ReadFile("../../docs/operate/gitops.md")
@@ -63,7 +71,7 @@ func kustomize(t *testing.T, overlay, configuration string) map[string]string {
 		"kustomization.yaml":      "resources: [base]\nconfigurations: [own.yaml]\n" + overlay,
 		"own.yaml":                configuration,
 		"base/kustomization.yaml": "resources: [objects.yaml]\ncomponents: [terdut]",
-		"base/objects.yaml":       filledObjects(g),
+		"base/objects.yaml":       filledObjects(g) + claim,
 	} {
 		g.Expect(os.WriteFile(filepath.Join(root, name), []byte(content), 0o600)).To(Succeed())
 	}

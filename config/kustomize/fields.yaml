@@ -1,4 +1,4 @@
-# The fields that name an image, a ConfigMap or a Secret.
+# The fields that name an image, a ConfigMap, a PersistentVolumeClaim or a Secret.
 images:
 - {group: platform.steward.sh, kind: Application, path: spec/jobs/image}
 - {group: platform.steward.sh, kind: Application, path: spec/jobs/sidecars/image}
@@ -21,10 +21,15 @@ nameReference:
   - {group: platform.steward.sh, kind: Application, path: spec/workers/sidecars/env/valueFrom/configMapKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/env/valueFrom/configMapKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/envFrom/configMapRef/name}
+  - {group: platform.steward.sh, kind: Application, path: spec/workload/mounts/configMap}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/sidecars/env/valueFrom/configMapKeyRef/name}
   - {group: terdut.ryuvia.com, kind: TerdutServer, path: spec/extraEnv/valueFrom/configMapKeyRef/name}
   - {group: terdut.ryuvia.com, kind: TerdutServer, path: spec/extraVolumes/configMap/name}
   - {group: terdut.ryuvia.com, kind: TerdutServer, path: spec/extraVolumes/projected/sources/configMap/name}
+- version: v1
+  kind: PersistentVolumeClaim
+  fieldSpecs:
+  - {group: platform.steward.sh, kind: Application, path: spec/workload/mounts/claim}
 - version: v1
   kind: Secret
   fieldSpecs:
@@ -40,6 +45,7 @@ nameReference:
   - {group: platform.steward.sh, kind: Application, path: spec/workload/env/valueFrom/secretKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/envFrom/secretRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/imagePullSecrets/name}
+  - {group: platform.steward.sh, kind: Application, path: spec/workload/mounts/secret}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/sidecars/env/valueFrom/secretKeyRef/name}
   - {group: tendtech.io, kind: AppClass, path: spec/git/tokenSecretRef}
   - {group: tendtech.io, kind: AppClass, path: spec/pullSecretRef}

@@ -23,6 +23,7 @@ import (
 // +kubebuilder:printcolumn:name="URL",type=string,JSONPath=`.status.url`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name is used in the names of Services, so it must begin with a letter, end with a letter or digit, and contain at most 40 lower case letters, digits and '-'"
 // +kubebuilder:validation:XValidation:rule="!has(self.spec.jobs) || self.spec.jobs.all(j, size(self.metadata.name) + size(j.name) < 52)",message="the name of a job is too long. Its CronJob is named <application>-<job>, which must not exceed 52 characters. Shorten the job's name"
+// +kubebuilder:validation:XValidation:rule="!has(self.spec.workload) || !has(self.spec.workload.mounts) || self.spec.workload.mounts.all(m, !has(m.configMap) || m.configMap != self.metadata.name)",message="the ConfigMap with the Application's name belongs to the operator, and cannot be mounted. Give your ConfigMap another name"
 type Application struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`

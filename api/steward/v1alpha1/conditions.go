@@ -60,6 +60,8 @@ const (
 	ReasonSuspensionOverridden = "SuspensionOverridden"
 	// ReasonConfigMissing means that the pods need a ConfigMap, or a key in a ConfigMap, that does not exist.
 	ReasonConfigMissing = "ConfigMissing"
+	// ReasonClaimMissing means that a PersistentVolumeClaim in spec.workload.mounts does not exist or is being deleted.
+	ReasonClaimMissing = "ClaimMissing"
 	// ReasonInvalid means that a value passed validation but cannot be used, for example because the existing data does
 	// not permit the change.
 	ReasonInvalid = "Invalid"

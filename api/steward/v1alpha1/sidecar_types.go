@@ -10,8 +10,11 @@ import (
 // schema small, sidecars use reduced versions of the Kubernetes types. Checks that would exceed the cost limit for CEL
 // rules are done by the operator instead.
 
-// Sidecar is an additional container that starts before the main container of its process, and stops after it. It
-// shares the pod's network, the Application's volume and the scratch directories.
+// Sidecar is an additional container that starts before the main container of its process. It keeps running until the
+// main container has stopped, unless runOnce is set. It shares the pod's network, the Application's volume, the mounted
+// claims and the scratch directories.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.runOnce) || !self.runOnce || !has(self.healthCheck) && (!has(self.ports) || size(self.ports) == 0)",message="a container with runOnce exits before the main container starts, so it cannot have ports or a healthCheck. Remove them, or remove runOnce"
 type Sidecar struct {
 	// name is the name of the sidecar container, such as proxy.
 	// +kubebuilder:validation:MaxLength=63
@@ -21,6 +24,10 @@ type Sidecar struct {
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^\S+$`
 	Image string `json:"image"`
+	// runOnce makes this an init container, which must exit with 0 before the next container in the list starts. It
+	// runs in every pod of its process. Defaults to false.
+	// +optional
+	RunOnce bool `json:"runOnce,omitempty"`
 	// command replaces the entrypoint of the image.
 	// +optional
 	// +kubebuilder:validation:MaxItems=64

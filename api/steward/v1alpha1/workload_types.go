@@ -88,6 +88,13 @@ type Workload struct {
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
 	Files map[string]string `json:"files,omitempty"`
+	// mounts makes Secrets, ConfigMaps, existing PersistentVolumeClaims and external secret stores available in the
+	// container. Workers, jobs and the migration inherit all mounts. Sidecars receive only the claims.
+	// +optional
+	// +listType=map
+	// +listMapKey=path
+	// +kubebuilder:validation:MaxItems=16
+	Mounts []Mount `json:"mounts,omitempty"`
 	// injectCredentials passes the connection details of the database, cache and queue to the pods, in DATABASE_URL,
 	// REDIS_URL, AMQP_URL and related environment variables. Defaults to true.
 	// +optional
@@ -117,6 +124,18 @@ type Workload struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=86400
 	TerminationGracePeriodSeconds int64 `json:"terminationGracePeriodSeconds,omitempty"`
+	// drainSeconds is how long a terminating pod keeps serving before it receives SIGTERM, so that load balancers have
+	// time to stop sending requests to it. It applies to the workload and to workers if they have ports, and is added
+	// to terminationGracePeriodSeconds. Defaults to 5.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=300
+	DrainSeconds int64 `json:"drainSeconds,omitempty"`
+	// apiToken mounts a token for the Kubernetes API into the pods of all processes, including their sidecars. The
+	// token belongs to the ServiceAccount with the Application's name, which has no permissions until you bind a role
+	// to it. Defaults to false.
+	// +optional
+	APIToken bool `json:"apiToken,omitempty"`
 	// generate lists environment variables for which the operator generates a random value. Each value is generated
 	// once and stored in a Secret, which the operator never changes or deletes. If you set the same variable yourself,
 	// your value takes precedence.
@@ -127,7 +146,7 @@ type Workload struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(k, self.exists_one(l, l.name.lowerAscii() == k.name.lowerAscii()))",message="two variable names differ only in upper and lower case. Rename one of them"
 	Generate []GeneratedKey `json:"generate,omitempty"`
 	// secretFiles maps paths to the names of Secrets. Each Secret is mounted into the container as a directory. The
-	// pods restart when one of these Secrets changes.
+	// pods restart when one of these Secrets changes. To mount a single key as a file, use mounts.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=16
 	// +kubebuilder:validation:XValidation:rule="self.all(path, path.startsWith('/'))",message="each key must be an absolute path, and each value the name of a Secret, as in /etc/tls: shop-tls"

@@ -698,6 +698,30 @@ var schemaYAML = typed.YAMLObject(`types:
           elementType:
             namedType: io.k8s.api.core.v1.Toleration
           elementRelationship: atomic
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Mount
+  map:
+    fields:
+    - name: claim
+      type:
+        scalar: string
+    - name: configMap
+      type:
+        scalar: string
+    - name: path
+      type:
+        scalar: string
+    - name: secret
+      type:
+        scalar: string
+    - name: secretProviderClass
+      type:
+        scalar: string
+    - name: subPath
+      type:
+        scalar: string
+    - name: writable
+      type:
+        scalar: boolean
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.MountPath
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Network
@@ -1033,6 +1057,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: runAsUser
       type:
         scalar: numeric
+    - name: runOnce
+      type:
+        scalar: boolean
     - name: secretFiles
       type:
         map:
@@ -1229,6 +1256,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Workload
   map:
     fields:
+    - name: apiToken
+      type:
+        scalar: boolean
     - name: args
       type:
         list:
@@ -1241,6 +1271,9 @@ var schemaYAML = typed.YAMLObject(`types:
           elementType:
             scalar: string
           elementRelationship: atomic
+    - name: drainSeconds
+      type:
+        scalar: numeric
     - name: env
       type:
         list:
@@ -1284,6 +1317,14 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: boolean
       default: true
+    - name: mounts
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Mount
+          elementRelationship: associative
+          keys:
+          - path
     - name: nodeSelector
       type:
         map:

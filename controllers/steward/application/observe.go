@@ -120,6 +120,10 @@ func observe(
 	}
 	warn(w, rep.Warnings)
 	process.RequeueForAutoscalers(w, app, snap)
+	// Claims that the operator did not create are not watched.
+	if len(snap.UnusableClaims) > 0 {
+		w.RequeueAfter(status.PollInterval)
+	}
 	if rep.Degraded != nil {
 		w.Degraded(rep.Degraded.Reason, rep.Degraded.Message)
 		w.RequeueAfter(status.PollInterval)

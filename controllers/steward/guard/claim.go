@@ -50,3 +50,16 @@ func VolumeInDeletion(app *v1alpha1.Application, snap *live.Snapshot) *status.Er
 			"then suspend and resume the Application",
 		volume.Ref)
 }
+
+// unusableClaim returns the problem to report for a claim in spec.workload.mounts that pods cannot mount.
+func unusableClaim(use spec.Use, claim live.UnusableClaim) *status.Error {
+	switch {
+	case claim.Owner != "":
+		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s: %s belongs to %s, and cannot be mounted. To share "+
+			"files, create a separate claim", use.Field, use.Ref, claim.Owner)
+	case claim.Terminating:
+		return status.Waiting("", v1alpha1.ReasonClaimMissing, "spec.%s: %s is being deleted, so new pods cannot mount "+
+			"it. Use another claim, or create it again once it is gone", use.Field, use.Ref)
+	}
+	return status.Waiting("", v1alpha1.ReasonClaimMissing, "spec.%s: %s does not exist. Create it", use.Field, use.Ref)
+}

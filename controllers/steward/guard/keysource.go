@@ -99,9 +99,13 @@ func possibleSources(app *v1alpha1.Application) []spec.Use {
 }
 
 // missingSource returns a problem if a required Secret or ConfigMap that could provide the value of a key does not
-// exist. Otherwise it returns nil.
+// exist. It does not wait for a Secret that the Secrets Store CSI driver may create, because that takes a pod.
 func missingSource(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
-	return missingValue(app, snap, possibleSources(app))
+	sources := possibleSources(app)
+	if spec.MountsSecretStore(app) {
+		spec.MarkSynced(app, sources)
+	}
+	return missingValue(app, snap, sources)
 }
 
 // IsUnknown reports whether the entries of a Secret or ConfigMap are unknown to "kubectl terdut plan", for example

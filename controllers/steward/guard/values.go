@@ -11,9 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// CheckUses checks the Secret and ConfigMap values that a pod reads when it starts. It returns a problem if a required
-// value is missing, or if the pod would read a key of spec.workload.generate from a changed source. Otherwise it
-// returns nil.
+// CheckUses checks the Secret and ConfigMap values and the mounted claims that a pod needs when it starts. It returns a
+// problem if one of them is missing, or if the pod would read a key of spec.workload.generate from a changed source.
 func CheckUses(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) *status.Error {
 	if problem := missingValue(app, snap, uses); problem != nil {
 		return problem
@@ -27,8 +26,8 @@ func CheckUses(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) 
 	return nil
 }
 
-// missingValue returns a problem for the first required Secret or ConfigMap value that does not exist. It returns nil
-// if all of them exist.
+// missingValue returns a problem for the first required Secret or ConfigMap value that does not exist, or for the first
+// claim that cannot be mounted. It returns nil if there is no such problem.
 func missingValue(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) *status.Error {
 	for _, use := range uses {
 		notFound := v1alpha1.ReasonSecretNotFound
@@ -39,13 +38,17 @@ func missingValue(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Us
 		}
 		isOwnSecret := use.Ref == kinds.Secret.Named(app.Name)
 		switch keys, exists := snap.Keys[use.Ref]; {
+		case use.Synced:
+			continue
+		case use.Kind == kinds.Claim && !exists:
+			return unusableClaim(use, snap.UnusableClaims[use.Name])
 		case isOwnSecret && AwaitSavedSecret(app, snap, use.Ref) != nil:
 			return AwaitSavedSecret(app, snap, use.Ref)
 		case isOwnSecret && !exists && ownSecretIsFilled(app, snap):
 			return status.Waiting("", notFound, "Secret %q contained values for the pods, but no longer exists. "+
 				"Restore the Secret. To start the pods without those values, run: "+
 				"kubectl -n %s create secret generic %[1]s", use.Name, app.Namespace)
-		case use.Optional, exists && use.Key == "", keys.Has(use.Key):
+		case use.Optional, exists && use.Key == "", keys.Has(use.Key), use.Mounted && keys.Has(spec.BinaryPrefix+use.Key):
 			continue
 		case use.Generated:
 			return status.Waiting("", notFound,

@@ -22,6 +22,8 @@ type Migration struct {
 	Job *batchv1.Job
 	// Stuck explains why the migration pod cannot start. It is nil if nothing is known to prevent the start.
 	Stuck *status.Error
+	// Initializing is the name of an init container that is still running before the migration's own container.
+	Initializing string
 	// NodeLost is set if the node of the migration pod is unreachable. The pod may still be running on that node.
 	NodeLost *status.Error
 	// ExitCode is the exit code of the migration container. It is set only if that container has terminated while an

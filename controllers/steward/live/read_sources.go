@@ -50,7 +50,7 @@ func (reader *Reader) HashValues(
 	inputs := []byte("hash of " + salt)
 	for _, use := range uses {
 		source := snap.Versions[use.Ref]
-		inputs = fmt.Appendf(inputs, " %s %q %s %s", use.Ref, use.Key, source.UID, source.ResourceVersion)
+		inputs = fmt.Appendf(inputs, " %s %q %t %s %s", use.Ref, use.Key, use.Mounted, source.UID, source.ResourceVersion)
 	}
 	return reader.Sources.Derive(inputs, func() (string, error) {
 		hasher := pods.NewHasher()
@@ -60,7 +60,7 @@ func (reader *Reader) HashValues(
 				return "", fmt.Errorf("read %s: %w", use.Ref, err)
 			}
 			for _, key := range slices.Sorted(maps.Keys(values)) {
-				if use.Key == "" || use.Key == key {
+				if use.Reads(key) {
 					// Writing to a hash never fails.
 					_, _ = fmt.Fprintf(hasher, "%s/%s=%q;", use.Name, key, values[key])
 				}
@@ -84,10 +84,13 @@ func (reader *Reader) ReadValues(ctx context.Context, app *v1alpha1.Application,
 	return nil
 }
 
-// readSource adds a Secret or ConfigMap to the snapshot, unless the snapshot already contains it.
+// readSource adds a Secret, ConfigMap or mounted claim to the snapshot, unless the snapshot already contains it.
 func (reader *Reader) readSource(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref) error {
 	if snap.Versions[ref] != nil {
 		return nil
+	}
+	if ref.Kind == kinds.Claim {
+		return reader.readClaim(ctx, app, snap, ref)
 	}
 	source, err := reader.Sources.Get(ctx, ref.Kind, Key(app, ref.Name))
 	if err != nil {

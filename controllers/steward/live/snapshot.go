@@ -80,8 +80,10 @@ type Snapshot struct {
 	Foreign sets.Set[kinds.Ref]
 
 	// Keys contains the names of the keys in each Secret and ConfigMap that was read, such as those in [spec.Sources].
-	// An object that does not exist has no entry.
+	// An object that does not exist has no entry. A claim from spec.workload.mounts has an empty entry if it is usable.
 	Keys map[kinds.Ref]sets.Set[string]
+	// UnusableClaims contains the other claims from spec.workload.mounts that were read, keyed by name.
+	UnusableClaims map[string]UnusableClaim
 	// Restricted is true if the namespace enforces the restricted Pod Security Standard.
 	Restricted        bool
 	Network           Network
@@ -174,6 +176,8 @@ func NewSnapshot(settings site.Settings, now time.Time) *Snapshot {
 		Existing:  sets.New[kinds.Ref](),
 		Processes: map[kinds.Ref]Pods{},
 		Claims:    map[string]*Claim{},
+
+		UnusableClaims: map[string]UnusableClaim{},
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 const (
@@ -162,6 +163,9 @@ func (c *SourceCache) read(ctx context.Context, wanted SourceID) (client.Object,
 		values := SourceData{}
 		for key, value := range configMap.Data {
 			values[key] = []byte(value)
+		}
+		for key, value := range configMap.BinaryData {
+			values[spec.BinaryPrefix+key] = value
 		}
 		return configMap, values, err
 	}

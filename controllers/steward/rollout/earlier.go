@@ -274,8 +274,8 @@ func liveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []s
 	return podUses(app, &snap.PodsOf(app, ref).Template().Spec, ref)
 }
 
-// podUses returns the Secret and ConfigMap values that the main container and the sidecars of a pod read. It omits the
-// ConfigMap that is named after the Application, which the operator renders itself.
+// podUses returns the Secret and ConfigMap values that the main container and the sidecars of a pod read, and the claims
+// that it mounts. It omits the ConfigMap that is named after the Application, which the operator renders itself.
 func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, process kinds.Ref) []spec.Use {
 	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == process.Name })
 	if i < 0 {
@@ -286,6 +286,9 @@ func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, process kinds.Ref) 
 		if use := &uses[j]; use.Field == "workload.env" {
 			use.Field = fieldOf(app, process) + ".env"
 		}
+	}
+	if spec.PodMountsSecretStore(pod) {
+		spec.MarkSynced(app, uses)
 	}
 	return slices.DeleteFunc(uses, func(u spec.Use) bool { return u.Ref == kinds.ConfigMap.Named(app.Name) })
 }

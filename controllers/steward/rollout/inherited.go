@@ -24,6 +24,7 @@ func InheritedDigest(app *v1alpha1.Application) string {
 	fields := inherited{Workload: *spec.MigrationOf(app).Workload, Credentials: injectedCredentials(app)}
 	fields.Workload.Replicas = nil
 	fields.Workload.Strategy = ""
+	fields.Workload.DrainSeconds = 0
 	if volume := app.Spec.Volume; volume != nil {
 		fields.Volume = &v1alpha1.Volume{Paths: volume.Paths}
 	}

@@ -49,6 +49,8 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 		"restic image for volume backups. Empty means "+DefaultResticImage)
 	flags.StringVar(&s.SharedStorageClass, "steward-shared-storage-class", "",
 		"ReadWriteMany storage class for shared volumes. Empty means --steward-storage-class")
+	flags.StringVar(&s.DatabaseStorageClass, "steward-database-storage-class", "",
+		"storage class for new and restored databases. Empty means --steward-storage-class")
 	flags.StringVar(&s.StorageClass, "steward-storage-class", "",
 		"storage class for databases, queues and volumes. Empty means the cluster's default")
 	flags.Func("steward-data-nodes",
@@ -94,6 +96,7 @@ func (s *Settings) Validate() error {
 		checkName("--steward-backup-store", s.BackupStore),
 		checkName("--steward-storage-class", s.StorageClass),
 		checkName("--steward-volume-backup-secret", s.VolumeBackupSecret),
+		checkName("--steward-database-storage-class", s.DatabaseStorageClass),
 		checkName("--steward-shared-storage-class", s.SharedStorageClass),
 		checkName("--steward-gateway-listener", s.GatewayListener),
 		checkName("--steward-ingress-class", s.IngressClass),

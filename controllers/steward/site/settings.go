@@ -45,6 +45,8 @@ type Settings struct {
 	ResticImage string
 	// SharedStorageClass is the storage class for new shared (ReadWriteMany) volumes. It defaults to StorageClass.
 	SharedStorageClass string
+	// DatabaseStorageClass is the storage class for new and restored databases. It defaults to StorageClass.
+	DatabaseStorageClass string
 	// StorageClass is the storage class for new databases, queues, caches and volumes.
 	StorageClass string
 	// DataNodes is the node selector and the tolerations for new databases, caches and queues.

@@ -1,6 +1,8 @@
 package spec
 
 import (
+	"slices"
+
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -9,7 +11,7 @@ import (
 // keeps running this definition while the revision in the spec is waiting to start or has been rolled back.
 type EarlierProcess struct {
 	revision.Process
-	// Uses lists the Secret and ConfigMap values that the pods of the process read.
+	// Uses lists the Secret and ConfigMap values that the pods of the process read, and their mounted claims.
 	Uses []Use
 	// IsLive is true if the process was reconstructed from its existing Deployment or CronJob, and false if it was
 	// loaded from the ControllerRevision.
@@ -38,15 +40,19 @@ func (e *EarlierProcess) HashedUses() (uses []Use) {
 		if value.Kind == kinds.ConfigMap.Kind {
 			use.Kind = kinds.ConfigMap
 		}
+		use.Mounted = slices.ContainsFunc(e.Uses, func(u Use) bool { return u.Mounted && u.Ref == use.Ref && u.Key == use.Key })
 		uses = append(uses, use)
 	}
 	return uses
 }
 
 // ValuesOf converts references to Secret and ConfigMap values into the format that is stored in a ControllerRevision.
+// It omits claims, whose content never restarts pods.
 func ValuesOf(uses []Use) (values []revision.Value) {
 	for _, use := range uses {
-		values = append(values, revision.Value{Kind: use.Kind.Kind, Name: use.Name, Key: use.Key})
+		if use.Kind != kinds.Claim {
+			values = append(values, revision.Value{Kind: use.Kind.Kind, Name: use.Name, Key: use.Key})
+		}
 	}
 	return values
 }

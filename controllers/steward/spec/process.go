@@ -37,6 +37,8 @@ type Process struct {
 	// container and IsSidecar is true.
 	Sidecars  []Process
 	IsSidecar bool
+	// RunsOnce is true for a sidecar that must finish before the next container starts.
+	RunsOnce bool
 	// Path is the URL path that the route forwards to this process. It is set only for workers.
 	Path string
 	// Job is the entry in spec.jobs that defines this process. It is nil unless the process is a scheduled job.

@@ -35,6 +35,7 @@ func sidecarsOf(p Process) (sidecars []Process) {
 			Workload:    workload,
 			Ports:       s.Ports,
 			IsSidecar:   true,
+			RunsOnce:    s.RunOnce,
 		})
 	}
 	return sidecars
@@ -69,8 +70,8 @@ func (p Process) SidecarNames() (names []string) {
 	}
 	containers := p.Earlier.Template().Spec.InitContainers
 	for i := range containers {
-		if containers[i].RestartPolicy != nil {
-			names = append(names, ptr.Deref(containers[i].Name, ""))
+		if name := ptr.Deref(containers[i].Name, ""); name != WaitContainer {
+			names = append(names, name)
 		}
 	}
 	return names

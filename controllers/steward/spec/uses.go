@@ -20,7 +20,12 @@ import (
 // container with two variables of the same name.
 const AliasPrefix = "STEWARD_"
 
-// Use is a reference to a value in a Secret or ConfigMap that pods read when they start.
+// BinaryPrefix is prepended to the keys in the binaryData of a ConfigMap when the operator reads them. Pods can mount
+// these entries, but cannot use them as environment variables. No real key contains a slash.
+const BinaryPrefix = "binary/"
+
+// Use is a reference to something that pods need when they start: a value in a Secret or ConfigMap, or a claim from
+// spec.workload.mounts.
 type Use struct {
 	kinds.Ref
 	// Key is the key within the Secret or ConfigMap. It is empty if the pods read all keys.
@@ -33,10 +38,21 @@ type Use struct {
 	Field string
 	// Generated is true if the Secret is created automatically together with a managed database, cache or queue.
 	Generated bool
+	// Mounted is true if the pods read the object through a volume, and false if they read environment variables.
+	Mounted bool
+	// Synced is true if the Secrets Store CSI driver may create the Secret once a pod has been scheduled. The operator
+	// must not wait for such a Secret. The kubelet does that instead.
+	Synced bool
 }
 
-// Sources returns the Secrets and ConfigMaps that the spec of an Application refers to. The result may contain
-// duplicates.
+// Reads reports whether the use covers an entry of its Secret or ConfigMap. The entry may have the [BinaryPrefix].
+func (u Use) Reads(entry string) bool {
+	key, isBinary := strings.CutPrefix(entry, BinaryPrefix)
+	return (u.Key == "" || u.Key == key) && (u.Mounted || !isBinary)
+}
+
+// Sources returns the Secrets, ConfigMaps and mounted claims that the spec of an Application refers to. The result may
+// contain duplicates.
 func Sources(app *v1alpha1.Application) (sources []kinds.Ref) {
 	for _, s := range DataServices(app) {
 		if s.Secret != "" {
@@ -53,10 +69,15 @@ func Sources(app *v1alpha1.Application) (sources []kinds.Ref) {
 
 // Uses returns the Secret and ConfigMap values that a process and its sidecars read, except those in the ConfigMaps
 // that the operator renders itself. If the process is a Deployment, a change to one of these values restarts its pods.
+// The result also contains the mounted claims.
 func (p Process) Uses() []Use {
 	uses := p.appendUses([]Use{{Ref: kinds.Secret.Named(p.Application.Name), Optional: true}})
 	for _, s := range p.Sidecars {
 		uses = s.appendUses(uses)
+	}
+	uses = append(uses, mountUses(p.Workload.Mounts)...)
+	if MountsSecretStore(p.Application) {
+		MarkSynced(p.Application, uses)
 	}
 	return WithoutOwnConfigMaps(p.Application, uses)
 }
@@ -87,7 +108,7 @@ func (p Process) appendUses(uses []Use) []Use {
 	}
 	for _, path := range slices.Sorted(maps.Keys(p.Workload.SecretFiles)) {
 		secret := kinds.Secret.Named(p.Workload.SecretFiles[path])
-		uses = append(uses, Use{Ref: secret, Field: p.FieldOf(!p.IsSidecar) + ".secretFiles"})
+		uses = append(uses, Use{Ref: secret, Mounted: true, Field: p.FieldOf(!p.IsSidecar) + ".secretFiles"})
 	}
 	return append(uses, DeclaredUses(p.Field, p.Workload.Env, p.Workload.EnvFrom)...)
 }
@@ -205,7 +226,7 @@ func LegacyHashedSecrets(app *v1alpha1.Application, deployment *appsv1.Deploymen
 	return uses
 }
 
-// SourcesOfPod returns the Secrets and ConfigMaps that the containers and sidecars of a pod read.
+// SourcesOfPod returns the Secrets, ConfigMaps and mounted claims that the containers and sidecars of a pod use.
 func SourcesOfPod(pod *corev1.PodSpec) (sources []kinds.Ref) {
 	for i := range pod.Containers {
 		for _, use := range ContainerUses(pod, &pod.Containers[i]) {
@@ -219,22 +240,26 @@ func SourcesOfPod(pod *corev1.PodSpec) (sources []kinds.Ref) {
 }
 
 // ContainerUses returns the Secret and ConfigMap values that a container reads through environment variables, and the
-// Secrets that its pod mounts as volumes.
+// uses of its pod's secretFiles and mounts.
 func ContainerUses(pod *corev1.PodSpec, container *corev1.Container) []Use {
 	uses := DeclaredUses("workload", container.Env, container.EnvFrom)
 	for i := range pod.Volumes {
-		if s := pod.Volumes[i].Secret; s != nil {
-			secret := kinds.Secret.Named(s.SecretName)
-			uses = append(uses, Use{Ref: secret, Optional: ptr.Deref(s.Optional, false), Field: "workload.secretFiles"})
+		if s := pod.Volumes[i].Secret; s != nil && !strings.HasPrefix(pod.Volumes[i].Name, MountPrefix) {
+			uses = append(uses, Use{
+				Ref:      kinds.Secret.Named(s.SecretName),
+				Optional: ptr.Deref(s.Optional, false),
+				Mounted:  true,
+				Field:    "workload.secretFiles",
+			})
 		}
 	}
-	return uses
+	return append(uses, MountUsesOfPod(pod)...)
 }
 
 // SidecarUses returns the Secret and ConfigMap values that the sidecars of a pod read through environment variables.
 func SidecarUses(pod *corev1.PodSpec) (uses []Use) {
 	for i := range pod.InitContainers {
-		if c := &pod.InitContainers[i]; c.RestartPolicy != nil {
+		if c := &pod.InitContainers[i]; c.Name != WaitContainer {
 			uses = append(uses, DeclaredUses("workload.sidecars["+c.Name+"]", c.Env, c.EnvFrom)...)
 		}
 	}

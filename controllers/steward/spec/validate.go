@@ -54,9 +54,9 @@ func (p Process) CheckSidecars() *status.Error {
 }
 
 // CheckMounts returns an error if a container would mount the same path twice. It checks only processes that have
-// scratch directories or sidecars.
+// scratch directories, mounts or sidecars.
 func (p Process) CheckMounts() *status.Error {
-	if len(p.Workload.Scratch)+len(p.Sidecars) == 0 {
+	if len(p.Workload.Scratch)+len(p.Workload.Mounts)+len(p.Sidecars) == 0 {
 		return nil
 	}
 	for _, container := range p.Containers() {
@@ -69,6 +69,11 @@ func (p Process) CheckMounts() *status.Error {
 		for _, scratch := range p.Workload.Scratch {
 			paths = append(paths, scratch.Path)
 		}
+		for _, mount := range p.Workload.Mounts {
+			if !container.IsSidecar || mount.Claim != "" {
+				paths = append(paths, mount.Path)
+			}
+		}
 		paths = slices.AppendSeq(paths, maps.Keys(container.Workload.Files))
 		paths = slices.AppendSeq(paths, maps.Keys(container.Workload.SecretFiles))
 		for i := range paths {
@@ -78,7 +83,8 @@ func (p Process) CheckMounts() *status.Error {
 		for i := 1; i < len(paths); i++ {
 			if paths[i] == paths[i-1] {
 				return status.Stalled("", v1alpha1.ReasonInvalid,
-					"spec.%s mounts %s twice. List the path in only one of volume.paths, scratch, files and secretFiles",
+					"spec.%s mounts %s twice. List the path only once in volume.paths, scratch, mounts, files and "+
+						"secretFiles",
 					container.FieldOf(!container.IsSidecar), paths[i])
 			}
 		}

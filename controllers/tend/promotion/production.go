@@ -187,8 +187,12 @@ func checkPromotable(source, production values) error {
 // references maps each kind of external object that an Application can refer to, such as a Secret, to a pattern for the
 // fields that contain such a reference.
 var references = map[string]*regexp.Regexp{
-	"Secret":     regexp.MustCompile(`\.(secretRef|secretKeyRef|imagePullSecrets\[.*\])\.name$|^(workload|.*\.sidecars\[.*\])\.secretFiles\.`),
-	"ConfigMap":  regexp.MustCompile(`\.configMap(Key)?Ref\.name$`),
+	"Secret": regexp.MustCompile(`\.(secretRef|secretKeyRef|imagePullSecrets\[.*\])\.name$|` +
+		`^(workload|.*\.sidecars\[.*\])\.secretFiles\.|` + mountField + `secret$`),
+	"ConfigMap":             regexp.MustCompile(`\.configMap(Key)?Ref\.name$|` + mountField + `configMap$`),
+	"PersistentVolumeClaim": regexp.MustCompile(mountField + `claim$`),
+	"SecretProviderClass":   regexp.MustCompile(mountField + `secretProviderClass$`),
+
 	"Gateway":    regexp.MustCompile(`^route\.gateway\.name$`),
 	"Listener":   regexp.MustCompile(`^route\.listener$`),
 	"TerdutTeam": regexp.MustCompile(`^onCall\.teamRef\.name$`),
@@ -202,6 +206,9 @@ var references = map[string]*regexp.Regexp{
 // processField is a regular expression that matches the path prefix of a field in the workload, the migration, a worker
 // or a job.
 const processField = `^(?:workload|migration|(?:workers|jobs)\[[^]]*\])\.`
+
+// mountField is a regular expression that matches the path prefix of a field in an entry of workload.mounts.
+const mountField = `^workload\.mounts\[\d+\]\.`
 
 var (
 	nodeLabel         = regexp.MustCompile(processField + `nodeSelector\.(.+)$`)
@@ -244,6 +251,9 @@ func requirements(application *unstructured.Unstructured) (rows [][2]string) {
 	production := valuesOf(application)
 	if production["route.certificateIssuer"] == "none" {
 		delete(production, "route.certificateIssuer")
+	}
+	if production["workload.apiToken"] == "true" {
+		rows = append(rows, [2]string{"Kubernetes API permissions for", "ServiceAccount " + application.GetName()})
 	}
 	for field, value := range production {
 		for kind, pattern := range references {

@@ -19,3 +19,24 @@ func TestSidecarsAreReviewed(t *testing.T) {
 	g.Expect(checkPromotable(valuesOf(application), valuesOf(application))).To(
 		MatchError(HaveSuffix("into a Secret: workers[mail].sidecars[proxy].env[TOKEN].value")))
 }
+
+func TestMountsAndTheTokenAreRequirements(t *testing.T) {
+	g := NewWithT(t)
+	application := &unstructured.Unstructured{}
+	g.Expect(yaml.Unmarshal([]byte(`
+metadata: {name: shop}
+spec:
+  workload:
+    image: shop:1
+    apiToken: true
+    mounts:
+      - {path: /a, secret: tls, subPath: tls.key}
+      - {path: /b, configMap: settings}
+      - {path: /c, claim: media}
+      - {path: /d, secretProviderClass: vault}`), &application.Object)).To(Succeed())
+	g.Expect(requirements(application)).To(ConsistOf([][2]string{
+		{"Secret", "tls"}, {"ConfigMap", "settings"}, {"PersistentVolumeClaim", "media"}, {"SecretProviderClass", "vault"},
+		{"Kubernetes API permissions for", "ServiceAccount shop"}, {"Pull access to", "shop"},
+	}))
+	g.Expect(checkPromotable(valuesOf(application), valuesOf(application))).To(Succeed())
+}

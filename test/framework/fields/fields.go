@@ -14,8 +14,8 @@ import (
 // Sequence is a test case that consists of an initial spec for an Application named shop, and a series of changes to
 // that spec.
 //
-// The test must provide two Secrets named "own" and "other", which the spec may refer to. It must also configure the
-// operator with a backup store and a Secret named "restic" for that store.
+// The test must provide two Secrets named "own" and "other", a [ConfigMap] and a [Claim], which the spec may refer to.
+// It must also configure the operator with a backup store and a Secret named "restic" for that store.
 type Sequence struct {
 	// Spec is the initial spec in YAML.
 	Spec string
@@ -45,6 +45,12 @@ func (c Change) Patch() ([]byte, error) {
 // in the operator's site settings.
 const RouteAnnotation = "login"
 
+// ConfigMap and Claim are the names of the ConfigMap and the PersistentVolumeClaim that the test cases mount.
+const (
+	ConfigMap = "mounted"
+	Claim     = "media"
+)
+
 const web = "workload: {image: example.com/shop:1, ports: [{name: http, containerPort: 8080}]}"
 
 const (
@@ -72,7 +78,7 @@ const (
 
 // All contains the sequences by name. Together, they change each field of an Application's spec once.
 var All = map[string]Sequence{
-	"workload": Workload, "sidecars": Sidecars, "data": Data, "processes": Processes,
+	"workload": Workload, "sidecars": Sidecars, "mounts": Mounts, "data": Data, "processes": Processes,
 	"route": Route, "ingress": Ingress, "volume": Volume,
 }
 
@@ -136,6 +142,8 @@ var (
 		{"workload.runAsUser", "991", workload, "{..runAsUser}", "991"},
 		{"workload.readOnlyRootFilesystem", "true", workload, readOnly, "true"},
 		{"workload.terminationGracePeriodSeconds", "60", workload, "{..terminationGracePeriodSeconds}", "65"},
+		{"workload.drainSeconds", "25", workload, "{..preStop.sleep.seconds} {..terminationGracePeriodSeconds}", "25 85"},
+		{"workload.apiToken", "true", workload, "{..automountServiceAccountToken}", "true"},
 		{"workload.secretFiles", "{/etc/tls: own}", workload, "{..secretName}", "own"},
 		{"workload.podLabels", "{a: b}", workload, "{.spec.template.metadata.labels.a}", "b"},
 		{"workload.podAnnotations", "{a: b}", workload, "{.spec.template.metadata.annotations.a}", "b"},
@@ -172,6 +180,18 @@ var (
 		{"workload.sidecars[].runAsUser", sidecar("runAsUser: 33"), workload, initial + "..runAsUser}", "33"},
 		{"workload.sidecars[].readOnlyRootFilesystem", sidecar("readOnlyRootFilesystem: true"),
 			workload, initial + "..readOnlyRootFilesystem}", "true"},
+		{"workload.sidecars[].runOnce", sidecar("runOnce: true"), workload, initial + ".name}" + initial + ".restartPolicy}", "proxy"},
+	}}
+	// Mounts changes each field of a mount.
+	Mounts = Sequence{"{tier: development, " + web + "}", []Change{
+		{"workload.mounts[].path", "[{path: /a, secret: own}]", workload, "{..mountPath}", "/a"},
+		{"workload.mounts[].secret", "[{path: /a, secret: other}]", workload, "{..secretName}", "other"},
+		{"workload.mounts[].subPath", "[{path: /a, secret: other, subPath: uri}]", workload, "{..items[*].key} {..subPath}", "uri uri"},
+		{"workload.mounts[].configMap", "[{path: /a, configMap: " + ConfigMap + "}]", workload, "{..configMap.name}", ConfigMap},
+		{"workload.mounts[].claim", "[{path: /a, claim: " + Claim + "}]", workload, "{..claimName}", Claim},
+		{"workload.mounts[].writable", "[{path: /a, claim: " + Claim + ", writable: true}]", workload, "{..readOnly}", ""},
+		{"workload.mounts[].secretProviderClass", "[{path: /a, secretProviderClass: vault}]",
+			workload, "{..volumeAttributes.secretProviderClass}", "vault"},
 	}}
 	// Data changes the database, the cache and the queue.
 	Data = Sequence{"{tier: development, database: {}, cache: {}, queue: {}}", []Change{

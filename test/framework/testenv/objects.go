@@ -3,6 +3,7 @@ package testenv
 import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -35,6 +36,14 @@ func NewServer(namespace string) *v1alpha1.TerdutServer {
 // NewSecret returns a Secret that contains a single key.
 func NewSecret(namespace, name, key, value string) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Data: map[string][]byte{key: []byte(value)}}
+}
+
+// NewClaim returns a ReadWriteOnce PersistentVolumeClaim, as a team would create it for spec.workload.mounts.
+func NewClaim(namespace, name string) *corev1.PersistentVolumeClaim {
+	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	claim.Spec.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
+	claim.Spec.Resources.Requests = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}
+	return claim
 }
 
 // TeamResources is a complete on-call setup: a TerdutTeam with an escalation rule, a dead man's switch and an alert source. All

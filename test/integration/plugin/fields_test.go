@@ -39,6 +39,7 @@ func TestPlanOfEachField(t *testing.T) {
 			x := env.New(t, refserver.Options{})
 			x.Create(testenv.NewBackupStore(x.Tenant), secretWith(x.Tenant, "own", "uri", "connection_string"), secretWith(x.Tenant, "other", "uri", "connection_string"))
 			o := parse(x, "{apiVersion: platform.steward.sh/v1alpha1, kind: Application, metadata: {namespace: TENANT, name: shop}, spec: {team: a, owner: b, "+sequence.Spec[1:]+"}")
+			x.Create(objects.New("v1", "ConfigMap", x.Tenant, fields.ConfigMap), testenv.NewClaim(x.Tenant, fields.Claim))
 			x.Create(secretWith(x.Tenant, "restic"), o)
 			settle(x, o, "Ready|RouteNotAccepted")
 			x.Eventually(func() string { return x.Field(o, `{.status.conditions[?(@.type=="VolumeBackupReady")].status}`) }).

@@ -71,6 +71,8 @@ func newRun() *run {
 	store.Object["spec"] = map[string]any{"configuration": map[string]any{"destinationPath": "s3://backups"}}
 	r.create(store)
 	r.create(object("v1", "ConfigMap", r.id("", teamConfig)))
+	r.create(object("v1", "ConfigMap", r.id("", fields.ConfigMap)))
+	r.create(object("v1", "PersistentVolumeClaim", r.id("", fields.Claim)))
 	r.secrets = map[string]map[string]string{"late": credentials("late")}
 	r.writeSecret("own", credentials("own"))
 	r.writeSecret("other", credentials("other"))

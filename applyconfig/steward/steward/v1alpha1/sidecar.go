@@ -8,13 +8,17 @@ package v1alpha1
 // The Sidecar type appears four times in the CRD schema, and twice it is a list nested in another list. To keep the
 // schema small, sidecars use reduced versions of the Kubernetes types. Checks that would exceed the cost limit for CEL
 // rules are done by the operator instead.
-// Sidecar is an additional container that starts before the main container of its process, and stops after it. It
-// shares the pod's network, the Application's volume and the scratch directories.
+// Sidecar is an additional container that starts before the main container of its process. It keeps running until the
+// main container has stopped, unless runOnce is set. It shares the pod's network, the Application's volume, the mounted
+// claims and the scratch directories.
 type SidecarApplyConfiguration struct {
 	// name is the name of the sidecar container, such as proxy.
 	Name *string `json:"name,omitempty"`
 	// image is the container image of the sidecar, such as nginx:1.29.
 	Image *string `json:"image,omitempty"`
+	// runOnce makes this an init container, which must exit with 0 before the next container in the list starts. It
+	// runs in every pod of its process. Defaults to false.
+	RunOnce *bool `json:"runOnce,omitempty"`
 	// command replaces the entrypoint of the image.
 	Command []string `json:"command,omitempty"`
 	// args are the arguments of the command.
@@ -62,6 +66,14 @@ func (b *SidecarApplyConfiguration) WithName(value string) *SidecarApplyConfigur
 // If called multiple times, the Image field is set to the value of the last call.
 func (b *SidecarApplyConfiguration) WithImage(value string) *SidecarApplyConfiguration {
 	b.Image = &value
+	return b
+}
+
+// WithRunOnce sets the RunOnce field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunOnce field is set to the value of the last call.
+func (b *SidecarApplyConfiguration) WithRunOnce(value bool) *SidecarApplyConfiguration {
+	b.RunOnce = &value
 	return b
 }
 

@@ -49,6 +49,9 @@ type WorkloadApplyConfiguration struct {
 	// files maps paths to the content of files that are mounted into the container. Changing a file restarts the pods.
 	// Anyone who can read ConfigMaps can read these files.
 	Files map[string]string `json:"files,omitempty"`
+	// mounts makes Secrets, ConfigMaps, existing PersistentVolumeClaims and external secret stores available in the
+	// container. Workers, jobs and the migration inherit all mounts. Sidecars receive only the claims.
+	Mounts []MountApplyConfiguration `json:"mounts,omitempty"`
 	// injectCredentials passes the connection details of the database, cache and queue to the pods, in DATABASE_URL,
 	// REDIS_URL, AMQP_URL and related environment variables. Defaults to true.
 	InjectCredentials *bool `json:"injectCredentials,omitempty"`
@@ -66,12 +69,20 @@ type WorkloadApplyConfiguration struct {
 	// terminationGracePeriodSeconds is how long the container has to shut down between SIGTERM and SIGKILL. Defaults to
 	// 30.
 	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
+	// drainSeconds is how long a terminating pod keeps serving before it receives SIGTERM, so that load balancers have
+	// time to stop sending requests to it. It applies to the workload and to workers if they have ports, and is added
+	// to terminationGracePeriodSeconds. Defaults to 5.
+	DrainSeconds *int64 `json:"drainSeconds,omitempty"`
+	// apiToken mounts a token for the Kubernetes API into the pods of all processes, including their sidecars. The
+	// token belongs to the ServiceAccount with the Application's name, which has no permissions until you bind a role
+	// to it. Defaults to false.
+	APIToken *bool `json:"apiToken,omitempty"`
 	// generate lists environment variables for which the operator generates a random value. Each value is generated
 	// once and stored in a Secret, which the operator never changes or deletes. If you set the same variable yourself,
 	// your value takes precedence.
 	Generate []GeneratedKeyApplyConfiguration `json:"generate,omitempty"`
 	// secretFiles maps paths to the names of Secrets. Each Secret is mounted into the container as a directory. The
-	// pods restart when one of these Secrets changes.
+	// pods restart when one of these Secrets changes. To mount a single key as a file, use mounts.
 	SecretFiles map[string]string `json:"secretFiles,omitempty"`
 	// podLabels are additional labels for the pods. Changing them restarts the pods.
 	PodLabels map[string]string `json:"podLabels,omitempty"`
@@ -240,6 +251,19 @@ func (b *WorkloadApplyConfiguration) WithFiles(entries map[string]string) *Workl
 	return b
 }
 
+// WithMounts adds the given value to the Mounts field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Mounts field.
+func (b *WorkloadApplyConfiguration) WithMounts(values ...*MountApplyConfiguration) *WorkloadApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithMounts")
+		}
+		b.Mounts = append(b.Mounts, *values[i])
+	}
+	return b
+}
+
 // WithInjectCredentials sets the InjectCredentials field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the InjectCredentials field is set to the value of the last call.
@@ -277,6 +301,22 @@ func (b *WorkloadApplyConfiguration) WithReadOnlyRootFilesystem(value bool) *Wor
 // If called multiple times, the TerminationGracePeriodSeconds field is set to the value of the last call.
 func (b *WorkloadApplyConfiguration) WithTerminationGracePeriodSeconds(value int64) *WorkloadApplyConfiguration {
 	b.TerminationGracePeriodSeconds = &value
+	return b
+}
+
+// WithDrainSeconds sets the DrainSeconds field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the DrainSeconds field is set to the value of the last call.
+func (b *WorkloadApplyConfiguration) WithDrainSeconds(value int64) *WorkloadApplyConfiguration {
+	b.DrainSeconds = &value
+	return b
+}
+
+// WithAPIToken sets the APIToken field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the APIToken field is set to the value of the last call.
+func (b *WorkloadApplyConfiguration) WithAPIToken(value bool) *WorkloadApplyConfiguration {
+	b.APIToken = &value
 	return b
 }
 

@@ -13,6 +13,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
@@ -166,17 +167,21 @@ func scales(app *resource.Resource) bool {
 	})
 }
 
-// storage returns a finding for each operator that is configured with a StorageClass that does not exist.
+// storage returns a finding for each StorageClass in an operator's site settings that does not exist.
 func (s *cluster) storage() []Finding {
 	classes, known := s.others["StorageClass"]
 	var out []Finding
-	for _, o := range s.operators {
-		isNamed := func(class unstructured.Unstructured) bool { return class.GetName() == o.StorageClass }
-		if known && o.StorageClass != "" && !slices.ContainsFunc(classes, isNamed) {
-			problem := fmt.Sprintf("new volumes cannot be provisioned because the operator is configured to use "+
-				"StorageClass %s, which does not exist", o.StorageClass)
+	check := func(o operators.Operator, name, subject string) {
+		isNamed := func(class unstructured.Unstructured) bool { return class.GetName() == name }
+		if known && name != "" && !slices.ContainsFunc(classes, isNamed) {
+			problem := fmt.Sprintf("%s cannot be provisioned because the operator is configured to use "+
+				"StorageClass %s, which does not exist", subject, name)
 			out = append(out, Finding{o.Key(), problem, "kubectl get storageclasses" + forPlatform})
 		}
+	}
+	for _, o := range s.operators {
+		check(o, o.StorageClass, "new volumes")
+		check(o, o.DatabaseStorageClass, "new databases")
 	}
 	return out
 }

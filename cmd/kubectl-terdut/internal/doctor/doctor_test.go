@@ -148,6 +148,10 @@ func TestFindings(t *testing.T) {
 				"which may not grant the permissions they need. " +
 				"Check that the image example.com/operator:v0.4.0 was pushed",
 		},
+		{
+			"operator", operator(version, "--steward-database-storage-class=fast", available),
+			"Deployment system/operator: new databases cannot be provisioned",
+		},
 		{"operator", operator(version, "--steward-storage-class=fast", available), "Deployment system/operator: new volumes cannot be provisioned"},
 		{"shop", shop("", `{type: Degraded, status: "True", reason: NodeLost, message: n1}`), "Application payments/shop: NodeLost: n1"},
 	} {

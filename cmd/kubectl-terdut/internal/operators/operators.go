@@ -35,6 +35,8 @@ type Operator struct {
 	Lease client.ObjectKey
 	// StorageClass is the StorageClass for new volumes. It is "" if the cluster's default is used.
 	StorageClass string
+	// DatabaseStorageClass is the StorageClass for new databases. It is "" if they use StorageClass.
+	DatabaseStorageClass string
 	// SELinux is true if the operator assigns the same SELinux level to all pods that share a volume.
 	SELinux bool
 }
@@ -76,6 +78,7 @@ func New(d *appsv1.Deployment) Operator {
 	flags.StringVar(&o.Lease.Namespace, "leader-election-namespace", d.Namespace, "")
 	flags.StringVar(&leaseSuffix, "lease-suffix", "", "")
 	flags.StringVar(&o.StorageClass, "steward-storage-class", "", "")
+	flags.StringVar(&o.DatabaseStorageClass, "steward-database-storage-class", "", "")
 	flags.BoolVar(&o.SELinux, "steward-selinux", false, "")
 	o.Parse(flags)
 	o.Lease.Name = lease.Name(o.Modules, leaseSuffix)

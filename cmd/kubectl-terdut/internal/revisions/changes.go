@@ -7,11 +7,13 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -132,7 +134,7 @@ func (r *Revisions) fieldsByOwner(number int64) map[string]fields {
 		owners[owner] = f
 		initContainers := p.Template().Spec.InitContainers
 		for j := range initContainers {
-			if c := &initContainers[j]; c.RestartPolicy != nil {
+			if c := &initContainers[j]; ptr.Deref(c.Name, "") != spec.WaitContainer {
 				owners[fieldPath(owner, "sidecars["+ptr.Deref(c.Name, "")+"]")] = sidecarFields(c)
 			}
 		}
@@ -152,7 +154,8 @@ func podFields(template *corev1ac.PodTemplateSpecApplyConfiguration) fields {
 	f.set("nodeSelector", pod.NodeSelector)
 	f.set("tolerations", pod.Tolerations)
 	f.set("priorityClassName", pod.PriorityClassName)
-	f.set("terminationGracePeriodSeconds", pod.TerminationGracePeriodSeconds)
+	f.set("apiToken", ptr.Deref(pod.AutomountServiceAccountToken, false))
+	f.setShutdown(pod)
 	f.set("podLabels", withoutOurs(template.Labels))
 	f.set("podAnnotations", withoutOurs(template.Annotations))
 	f.set("files", template.Annotations[steward.AnnotationFilesHash])
@@ -165,6 +168,18 @@ func podFields(template *corev1ac.PodTemplateSpecApplyConfiguration) fields {
 	f.set("volume", ptr.Deref(pod.Affinity, corev1ac.AffinityApplyConfiguration{}).PodAffinity)
 	f.setVolumes(pod)
 	return f
+}
+
+// setShutdown maps the grace period of a pod back to drainSeconds and terminationGracePeriodSeconds, whose sum it is.
+// Omitted values are replaced with their defaults, so that adding a port does not appear as a change of either field.
+func (f fields) setShutdown(pod *corev1ac.PodSpecApplyConfiguration) {
+	grace := ptr.Deref(pod.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
+	var drain int64
+	if hooks := pod.Containers[0].Lifecycle; hooks != nil && hooks.PreStop != nil && hooks.PreStop.Sleep != nil {
+		drain = ptr.Deref(hooks.PreStop.Sleep.Seconds, 0)
+	}
+	f.set("drainSeconds", cmp.Or(drain, process.DefaultDrainSeconds))
+	f.set("terminationGracePeriodSeconds", grace-drain)
 }
 
 // setDataServices adds a field for each data service (database, cache and queue) whose credentials are injected into
@@ -196,12 +211,14 @@ func (f fields) setSources(sources []corev1ac.EnvFromSourceApplyConfiguration) {
 }
 
 // setVolumes maps each pod volume, together with its mounts in the main container, to the spec field that it was
-// rendered from: volume, secretFiles or scratch.
+// rendered from: mounts, volume, secretFiles or scratch.
 func (f fields) setVolumes(pod *corev1ac.PodSpecApplyConfiguration) {
 	for i := range pod.Volumes {
 		volume := &pod.Volumes[i]
 		var field string
 		switch {
+		case strings.HasPrefix(ptr.Deref(volume.Name, ""), spec.MountPrefix):
+			field = "mounts"
 		case volume.PersistentVolumeClaim != nil:
 			field = "volume"
 		case volume.Secret != nil:
@@ -221,6 +238,7 @@ func (f fields) setVolumes(pod *corev1ac.PodSpecApplyConfiguration) {
 
 func sidecarFields(c *corev1ac.ContainerApplyConfiguration) fields {
 	f := containerFields(c)
+	f.set("runOnce", c.RestartPolicy == nil)
 	f.set("runAsUser", ptr.Deref(c.SecurityContext, corev1ac.SecurityContextApplyConfiguration{}).RunAsUser)
 	return f
 }

@@ -68,6 +68,12 @@ jobs: [{name: tidy, schedule: '0 3 * * *', args: [tidy]}]`
 		{"workers: [{name: post, args: [mail]}]", "workers[mail] removed, workers[post] added"},
 		{"jobs: [{name: tidy, schedule: '0 4 * * *', args: [tidy]}]", "jobs[tidy].schedule"},
 		{"workload: {readOnlyRootFilesystem: true}", "readOnlyRootFilesystem"},
+		{"workload: {mounts: [{path: /m, claim: media}, {path: /k, secret: tls, subPath: key}]}", "mounts"},
+		{"workload: {drainSeconds: 25}", "drainSeconds"},
+		{"workload: {drainSeconds: 25, terminationGracePeriodSeconds: 10}", "drainSeconds, terminationGracePeriodSeconds"},
+		{"workload: {apiToken: true}", "apiToken"},
+		{"workload: {ports: []}", "ports"},
+		{"workload: {sidecars: [{name: fetch, image: fetch, runOnce: true}]}", "sidecars[fetch] added"},
 		{"workload: {}", "other settings"},
 		{
 			"{workload: {env: [{name: TOKEN, value: hunter2}]}, cache: {}, workers: [{name: mail, args: [post]}]}",

@@ -139,7 +139,7 @@ func desiredSpec(
 	desired.Bootstrap.InitDB = chooseLocale(app, snap, previous)
 
 	desired.Storage.Size = storageSize(app)
-	desired.Storage.StorageClass = snap.Site.StorageClass
+	desired.Storage.StorageClass = cmp.Or(snap.Site.DatabaseStorageClass, snap.Site.StorageClass)
 	if snap.Database != nil {
 		desired.Storage.StorageClass = previous.Storage.StorageClass
 	}

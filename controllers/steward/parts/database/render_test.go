@@ -49,6 +49,12 @@ func TestFields(t *testing.T) {
 	for name, c := range map[string]struct{ spec, inputs, path, want string }{
 		"no budget for one instance": {"{tier: development, database: {}}", "", "{.spec.enablePDB}", "false"},
 		"a budget for three":         {"{tier: critical, database: {}}", "", "{.spec.enablePDB}", "true"},
+		"a class for databases":      {"database: {}", "site: {databaseStorageClass: local}", "{.spec.storage.storageClass}", "local"},
+		"the class of all data":      {"database: {}", "", "{.spec.storage.storageClass}", "fast"},
+		"the class stays": {
+			"database: {}", "site: {databaseStorageClass: local}\n" + existing("{storage: {storageClass: old}}"),
+			"{.spec.storage.storageClass}", "old",
+		},
 		"storage stays": {
 			"database: {}", existing("{storage: {size: 50Gi, storageClass: old}}"),
 			"{.spec.storage}", `{"size":"50Gi","storageClass":"old"}`,

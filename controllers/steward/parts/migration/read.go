@@ -148,6 +148,7 @@ func judgePods(attempt *live.Migration, jobPods []corev1.Pod, now time.Time) {
 	}
 	if len(jobPods) > 0 {
 		attempt.Stuck = live.WhyNotStarted(jobPods, now)
+		attempt.Initializing = pods.RunningInitContainer(jobPods)
 		return
 	}
 	job := attempt.Job

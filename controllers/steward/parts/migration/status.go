@@ -134,6 +134,11 @@ func runningProblem(app *v1alpha1.Application, snap *live.Snapshot) error {
 		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed,
 			"the migration was stopped, but its pod does not terminate. Inspect the pod with kubectl -n %s describe "+
 				"pod %s, and ask the platform team to check its node", app.Namespace, attempt.Hangs)
+	// The wait container is not mentioned, because it always ends within half a minute.
+	case attempt.Initializing != "" && attempt.Initializing != spec.WaitContainer:
+		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
+			"init container %s of the migration has not finished. Check its logs with kubectl -n %s logs job/%s -c %[1]s",
+			attempt.Initializing, app.Namespace, spec.MigrationJob(app).Name)
 	default:
 		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
 			"the migration is running: see kubectl -n %s logs job/%s",

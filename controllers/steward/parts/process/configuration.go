@@ -60,6 +60,10 @@ func appVariables(app *v1alpha1.Application) map[string]string {
 // Application. The Secret is created only once, so that users can delete it and create their own. The ServiceAccount is
 // created after the Secret, so its presence in status.children proves that the Secret has existed.
 func createsOwnSecret(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	// The Secrets Store CSI driver may be meant to create this Secret, and does not fill an existing one.
+	if spec.MountsSecretStore(app) && spec.DeclaresOwnSecret(app) {
+		return false
+	}
 	// The Secret may still be restored from a backup. Render it, so that the status reports that the pods are waiting
 	// for it.
 	if guard.AwaitSavedSecret(app, snap, kinds.Secret.Named(app.Name)) != nil {

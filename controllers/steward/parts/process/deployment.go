@@ -40,7 +40,7 @@ func renderMainDeployment(
 	children := renderDeployment(app, snap, choice, running[0], annotations)
 	deployment := &children[0]
 	deployment.Warnings = slices.Concat(deployment.Warnings,
-		revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app),
+		revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app), drainWarnings(app),
 		ownConfigMapWarnings(app), renamedPathWarnings(app, snap))
 	// With a managed database, the database part reports these warnings.
 	if !spec.Database(app).Managed {

@@ -19,9 +19,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// drainSeconds is how long a terminating pod keeps serving requests, so that proxies have time to remove it from their
-// endpoints.
-const drainSeconds = 5
+// DefaultDrainSeconds is how long a terminating pod keeps serving requests unless the spec sets drainSeconds. Proxies
+// need this time to remove the pod from their endpoints.
+const DefaultDrainSeconds = 5
 
 // podTemplate returns the pod template of a process, rendered with the given set of defaults.
 func podTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) *child.PodTemplate {
@@ -34,12 +34,14 @@ func podTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process,
 	}
 	pod := template.Spec.
 		WithServiceAccountName(app.Name).
+		WithAutomountServiceAccountToken(workload.APIToken).
 		WithImagePullSecrets(child.LocalReferences(workload.ImagePullSecrets)...)
 	if workload.RunAsUser != 0 {
 		pod.SecurityContext.WithRunAsUser(workload.RunAsUser)
 	}
 	switch grace := workload.TerminationGracePeriodSeconds; {
-	case len(p.Ports) > 0 && d.HasPreStop():
+	case len(p.Ports) > 0 && (d.HasPreStop() || workload.DrainSeconds != 0):
+		drainSeconds := cmp.Or(workload.DrainSeconds, DefaultDrainSeconds)
 		pod.WithTerminationGracePeriodSeconds(drainSeconds + cmp.Or(grace, corev1.DefaultTerminationGracePeriodSeconds))
 		drain := corev1ac.LifecycleHandler().WithSleep(corev1ac.SleepAction().WithSeconds(drainSeconds))
 		pod.Containers[0].WithLifecycle(corev1ac.Lifecycle().WithPreStop(drain))
@@ -49,12 +51,14 @@ func podTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process,
 	child.SetScheduling(app, pod, p, d)
 	mountVolume(app, template)
 	mountScratch(pod, workload.Scratch)
+	mountClaims(pod, workload.Mounts)
 	for _, s := range p.Sidecars {
 		sidecar := sidecarContainer(app, snap, s, &pod.Containers[0], d)
 		mountFiles(s, pod, sidecar)
 		child.SetReadOnlyRoot(pod, sidecar, s.Workload.ReadOnlyRootFilesystem)
 		pod.WithInitContainers(sidecar)
 	}
+	mountConfiguration(pod, workload.Mounts)
 	mountFiles(p, pod, &pod.Containers[0])
 	child.SetReadOnlyRoot(pod, &pod.Containers[0], workload.ReadOnlyRootFilesystem)
 	addFilesVolume(app, snap, template, p)
@@ -116,15 +120,18 @@ func recordAppProtocols(template *child.PodTemplate, ports []v1alpha1.Port) {
 // sidecarContainer returns the container for a sidecar. It copies the security context and the volume mounts that the
 // main container has at the time of the call.
 //
-// A sidecar is an init container with restartPolicy Always. Its ports are declared on the main container, which shares
-// its network namespace. Before Kubernetes 1.33, a Service cannot resolve a named port of an init container.
+// A sidecar is an init container, with restartPolicy Always unless it runs only once. Its ports are declared on the
+// main container, which shares its network namespace. Before Kubernetes 1.33, a Service cannot resolve a named port of
+// an init container.
 func sidecarContainer(
 	app *v1alpha1.Application, snap *live.Snapshot,
 	sidecar spec.Process, main *corev1ac.ContainerApplyConfiguration, d defaults.Set,
 ) *corev1ac.ContainerApplyConfiguration {
 	container := baseContainer(app, snap, sidecar, d).
-		WithRestartPolicy(corev1.ContainerRestartPolicyAlways).
 		WithResources(child.Requirements(sidecarResources(sidecar.Workload.Resources), d))
+	if !sidecar.RunsOnce {
+		container.WithRestartPolicy(corev1.ContainerRestartPolicyAlways)
+	}
 	container.VolumeMounts = slices.Clone(main.VolumeMounts)
 	if main.SecurityContext != nil || sidecar.Workload.RunAsUser != 0 {
 		container.WithSecurityContext(new(ptr.Deref(main.SecurityContext, corev1ac.SecurityContextApplyConfiguration{})))

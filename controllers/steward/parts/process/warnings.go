@@ -42,6 +42,7 @@ func Warnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []
 			referenceWarnings(app, snap, container),
 			resourceWarnings(container),
 			probeWarnings(container),
+			mountWarnings(container),
 		)
 	}
 	return slices.Concat(warnings,
@@ -207,6 +208,16 @@ func migrationWarnings(app *v1alpha1.Application) []warning.Warning {
 	return []warning.Warning{warning.Mistake(
 		"spec.workload.image has a tag that moves, so pods can get code whose migration has not run: " +
 			"name a version or a digest")}
+}
+
+// drainWarnings returns a warning if drainSeconds is set although no process receives requests.
+func drainWarnings(app *v1alpha1.Application) []warning.Warning {
+	hasPorts := func(p spec.Process) bool { return len(p.Ports) > 0 }
+	if app.Spec.Workload.DrainSeconds == 0 || slices.ContainsFunc(spec.Processes(app), hasPorts) {
+		return nil
+	}
+	return []warning.Warning{warning.Mistake("spec.workload.drainSeconds has no effect, because neither the workload " +
+		"nor a worker has ports. To give a process more time to stop, set terminationGracePeriodSeconds instead")}
 }
 
 // ownConfigMapWarnings returns a warning if env or envFrom reads user-defined values from the ConfigMap that is named

@@ -21,6 +21,9 @@ spec:
     files:
       /etc/app/config.yaml: "debug: false"
     scratch: [{name: shm, path: /dev/shm, memory: true, size: 512Mi}]
+    mounts: [{path: /media, claim: media, subPath: eu, writable: true}]
+    drainSeconds: 25
+    apiToken: true
     readOnlyRootFilesystem: true
     sidecars:
       - name: proxy

@@ -648,6 +648,72 @@
     - spec: {workload: {secretFiles: {tls: /etc/tls}}}
 
 - base: application
+  says: a mount must set exactly one of
+  pass:
+    - spec: {workload: {mounts: [{path: /a, secret: a}]}}
+    - spec: {workload: {mounts: [{path: /a, configMap: a}]}}
+    - spec: {workload: {mounts: [{path: /a, claim: a}]}}
+    - spec: {workload: {mounts: [{path: /a, secretProviderClass: a}]}}
+  fail:
+    - spec: {workload: {mounts: [{path: /a, subPath: a}]}}
+    - spec: {workload: {mounts: [{path: /a, secret: a, claim: a}]}}
+
+- base: application
+  says: only a claim can be writable
+  pass:
+    - spec: {workload: {mounts: [{path: /a, claim: a, writable: true}]}}
+    - spec: {workload: {mounts: [{path: /a, secret: a, writable: false}]}}
+  fail:
+    - spec: {workload: {mounts: [{path: /a, secret: a, writable: true}]}}
+    - spec: {workload: {mounts: [{path: /a, secretProviderClass: a, writable: true}]}}
+
+- base: application
+  says: subPath cannot be used with secretProviderClass
+  pass:
+    - spec: {workload: {mounts: [{path: /a, secretProviderClass: a}]}}
+  fail:
+    - spec: {workload: {mounts: [{path: /a, secretProviderClass: a, subPath: b}]}}
+
+- base: application
+  says: subPath must be a relative path within the claim
+  pass:
+    - spec: {workload: {mounts: [{path: /a, claim: a, subPath: a/b..c/..d}]}}
+  fail:
+    - spec: {workload: {mounts: [{path: /a, claim: a, subPath: /a}]}}
+    - spec: {workload: {mounts: [{path: /a, claim: a, subPath: ..}]}}
+    - spec: {workload: {mounts: [{path: /a, claim: a, subPath: a/../b}]}}
+    - spec: {workload: {mounts: [{path: /a, claim: a, subPath: a/..}]}}
+
+- base: application
+  says: subPath must be a key of the Secret or ConfigMap
+  pass:
+    - spec: {workload: {mounts: [{path: /a, secret: a, subPath: tls.key}]}}
+    - spec: {workload: {mounts: [{path: /a, configMap: a, subPath: .env}]}}
+  fail:
+    - spec: {workload: {mounts: [{path: /a, secret: a, subPath: a/b}]}}
+    - spec: {workload: {mounts: [{path: /a, secret: a, subPath: ..data}]}}
+    - spec: {workload: {mounts: [{path: /a, configMap: a, subPath: .}]}}
+    - spec: {workload: {mounts: [{path: /a, configMap: a, subPath: a b}]}}
+
+- base: application
+  says: the ConfigMap with the Application's name belongs to the operator
+  pass:
+    - spec: {workload: {mounts: [{path: /a, configMap: payments}]}}
+    - spec: {workload: {mounts: [{path: /a, secret: payments-api}]}}
+  fail:
+    - spec: {workload: {mounts: [{path: /a, configMap: payments-api}]}}
+
+- base: application
+  says: a container with runOnce exits before the main container starts
+  pass:
+    - spec: {workload: {sidecars: [{name: a, image: a, runOnce: true}]}}
+    - spec: {workload: {sidecars: [{name: a, image: a, runOnce: true, ports: []}]}}
+    - spec: {workload: {sidecars: [{name: a, image: a, runOnce: false, healthCheck: {command: [a]}}]}}
+  fail:
+    - spec: {workload: {sidecars: [{name: a, image: a, runOnce: true, healthCheck: {command: [a]}}]}}
+    - spec: {workload: {sidecars: [{name: a, image: a, runOnce: true, ports: [{name: a, containerPort: 1}]}]}}
+
+- base: application
   says: the labels app.kubernetes.io/name, app.kubernetes.io/instance, app.kubernetes.io/managed-by and platform.steward.sh/*
   pass:
     - spec: {workload: {podLabels: {a: b}}}

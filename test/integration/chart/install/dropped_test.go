@@ -38,6 +38,7 @@ modules:
       volumeBackupSecret: restic
       resticImage: example.com/restic:0.18
       sharedStorageClass: shared
+      databaseStorageClass: local
       storageClass: fast
       dataNodes: {nodeSelector: {pool: data}}
       monitoringLabels: {release: prometheus}
@@ -112,7 +113,8 @@ func TestNotesNameDroppedFlags(t *testing.T) {
 	want := []string{"modules.steward.enabled", "modules.terdut.defaultGateway"}
 	for setting := range strings.FieldsSeq(`gateway gatewayListener ingressClass ingressAnnotations[example.com/scheme] dataNodes
 		routeAnnotationKeys certificateIssuer peers.gateway peers.prometheus waitImage imageCatalog cacheImage redisOperatorGroup
-		backupStore backupServiceAccount selinux volumeBackupSecret resticImage sharedStorageClass storageClass monitoringLabels prober`) {
+		backupStore backupServiceAccount selinux volumeBackupSecret resticImage sharedStorageClass storageClass
+		databaseStorageClass monitoringLabels prober`) {
 		want = append(want, "modules.steward.site."+setting)
 	}
 	w.Expect(droppedIn(notes)).To(ConsistOf(want))

@@ -20,6 +20,7 @@ modules:
       resticImage: registry.example.com/restic:0.18.1
       dataNodes: {nodeSelector: {pool: data}, tolerations: [{key: pool, value: data}]}
       sharedStorageClass: nfs
+      databaseStorageClass: local
       cacheImage: registry.example.com/valkey:9.1
       redisOperatorGroup: main
       monitoringLabels: {release: prometheus, team: platform}

@@ -795,8 +795,9 @@ spec:
                         of this process. The workload's sidecars are not inherited.
                       items:
                         description: |-
-                          Sidecar is an additional container that starts before the main container of its process, and stops after it. It
-                          shares the pod's network, the Application's volume and the scratch directories.
+                          Sidecar is an additional container that starts before the main container of its process. It keeps running until the
+                          main container has stopped, unless runOnce is set. It shares the pod's network, the Application's volume, the mounted
+                          claims and the scratch directories.
                         properties:
                           args:
                             description: args are the arguments of the command.
@@ -1118,6 +1119,11 @@ spec:
                             maximum: 2147483647
                             minimum: 1
                             type: integer
+                          runOnce:
+                            description: |-
+                              runOnce makes this an init container, which must exit with 0 before the next container in the list starts. It
+                              runs in every pod of its process. Defaults to false.
+                            type: boolean
                           secretFiles:
                             additionalProperties:
                               type: string
@@ -1129,6 +1135,12 @@ spec:
                         - image
                         - name
                         type: object
+                        x-kubernetes-validations:
+                        - message: a container with runOnce exits before the main
+                            container starts, so it cannot have ports or a healthCheck.
+                            Remove them, or remove runOnce
+                          rule: '!has(self.runOnce) || !self.runOnce || !has(self.healthCheck)
+                            && (!has(self.ports) || size(self.ports) == 0)'
                       maxItems: 8
                       type: array
                       x-kubernetes-list-map-keys:
@@ -1535,8 +1547,9 @@ spec:
                       this process. The workload's sidecars are not inherited.
                     items:
                       description: |-
-                        Sidecar is an additional container that starts before the main container of its process, and stops after it. It
-                        shares the pod's network, the Application's volume and the scratch directories.
+                        Sidecar is an additional container that starts before the main container of its process. It keeps running until the
+                        main container has stopped, unless runOnce is set. It shares the pod's network, the Application's volume, the mounted
+                        claims and the scratch directories.
                       properties:
                         args:
                           description: args are the arguments of the command.
@@ -1852,6 +1865,11 @@ spec:
                           maximum: 2147483647
                           minimum: 1
                           type: integer
+                        runOnce:
+                          description: |-
+                            runOnce makes this an init container, which must exit with 0 before the next container in the list starts. It
+                            runs in every pod of its process. Defaults to false.
+                          type: boolean
                         secretFiles:
                           additionalProperties:
                             type: string
@@ -1863,6 +1881,12 @@ spec:
                       - image
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: a container with runOnce exits before the main container
+                          starts, so it cannot have ports or a healthCheck. Remove
+                          them, or remove runOnce
+                        rule: '!has(self.runOnce) || !self.runOnce || !has(self.healthCheck)
+                          && (!has(self.ports) || size(self.ports) == 0)'
                     maxItems: 8
                     type: array
                     x-kubernetes-list-map-keys:
@@ -3074,8 +3098,9 @@ spec:
                         of this process. The workload's sidecars are not inherited.
                       items:
                         description: |-
-                          Sidecar is an additional container that starts before the main container of its process, and stops after it. It
-                          shares the pod's network, the Application's volume and the scratch directories.
+                          Sidecar is an additional container that starts before the main container of its process. It keeps running until the
+                          main container has stopped, unless runOnce is set. It shares the pod's network, the Application's volume, the mounted
+                          claims and the scratch directories.
                         properties:
                           args:
                             description: args are the arguments of the command.
@@ -3397,6 +3422,11 @@ spec:
                             maximum: 2147483647
                             minimum: 1
                             type: integer
+                          runOnce:
+                            description: |-
+                              runOnce makes this an init container, which must exit with 0 before the next container in the list starts. It
+                              runs in every pod of its process. Defaults to false.
+                            type: boolean
                           secretFiles:
                             additionalProperties:
                               type: string
@@ -3408,6 +3438,12 @@ spec:
                         - image
                         - name
                         type: object
+                        x-kubernetes-validations:
+                        - message: a container with runOnce exits before the main
+                            container starts, so it cannot have ports or a healthCheck.
+                            Remove them, or remove runOnce
+                          rule: '!has(self.runOnce) || !self.runOnce || !has(self.healthCheck)
+                            && (!has(self.ports) || size(self.ports) == 0)'
                       maxItems: 8
                       type: array
                       x-kubernetes-list-map-keys:
@@ -3489,6 +3525,12 @@ spec:
                   workload is the main process of the service, which runs as a Deployment. If it is omitted, the Application
                   provides only its database, cache and queue.
                 properties:
+                  apiToken:
+                    description: |-
+                      apiToken mounts a token for the Kubernetes API into the pods of all processes, including their sidecars. The
+                      token belongs to the ServiceAccount with the Application's name, which has no permissions until you bind a role
+                      to it. Defaults to false.
+                    type: boolean
                   args:
                     description: args are the arguments of the command, such as [serve,
                       --verbose].
@@ -3507,6 +3549,15 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  drainSeconds:
+                    description: |-
+                      drainSeconds is how long a terminating pod keeps serving before it receives SIGTERM, so that load balancers have
+                      time to stop sending requests to it. It applies to the workload and to workers if they have ports, and is added
+                      to terminationGracePeriodSeconds. Defaults to 5.
+                    format: int64
+                    maximum: 300
+                    minimum: 1
+                    type: integer
                   env:
                     description: env lists environment variables for the container.
                       They override injected credentials with the same name.
@@ -3906,6 +3957,89 @@ spec:
                       injectCredentials passes the connection details of the database, cache and queue to the pods, in DATABASE_URL,
                       REDIS_URL, AMQP_URL and related environment variables. Defaults to true.
                     type: boolean
+                  mounts:
+                    description: |-
+                      mounts makes Secrets, ConfigMaps, existing PersistentVolumeClaims and external secret stores available in the
+                      container. Workers, jobs and the migration inherit all mounts. Sidecars receive only the claims.
+                    items:
+                      description: |-
+                        Mount makes a Secret, a ConfigMap, an existing PersistentVolumeClaim or the content of an external secret store
+                        available at a path in the container. Exactly one of these four sources must be set.
+                      properties:
+                        claim:
+                          description: |-
+                            claim is the name of an existing PersistentVolumeClaim, such as media. It must not belong to an Application or a
+                            database. The operator never changes, deletes or backs up this claim.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          type: string
+                        configMap:
+                          description: |-
+                            configMap is the name of a ConfigMap, such as shop-config. Each key becomes a file in the directory at path,
+                            unless subPath selects one key. The pods restart when a mounted key changes.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          type: string
+                        path:
+                          description: path is where the source appears in the container,
+                            such as /etc/shop.
+                          maxLength: 1024
+                          pattern: ^/[^:]+$
+                          type: string
+                        secret:
+                          description: |-
+                            secret is the name of a Secret, such as shop-tls. Each key becomes a file in the directory at path, unless
+                            subPath selects one key. The pods restart when a mounted key changes.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          type: string
+                        secretProviderClass:
+                          description: |-
+                            secretProviderClass is the name of a SecretProviderClass of the Secrets Store CSI driver, such as shop. The
+                            driver may create Secrets once a pod mounts the class, so the operator does not wait for the Secrets in env and
+                            envFrom. A change of the mounted files does not restart the pods.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          type: string
+                        subPath:
+                          description: |-
+                            subPath mounts only a part of the source, such as tls.key. For a Secret or ConfigMap, it is a key, which appears
+                            as a file at path. For a claim, it is a directory or file on the volume. By default, the whole source is mounted.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                        writable:
+                          description: writable allows the containers to write to
+                            a claim. Defaults to false. The other sources are always
+                            read-only.
+                          type: boolean
+                      required:
+                      - path
+                      type: object
+                      x-kubernetes-validations:
+                      - message: a mount must set exactly one of secret, configMap,
+                          claim and secretProviderClass
+                        rule: '[has(self.secret), has(self.configMap), has(self.claim),
+                          has(self.secretProviderClass)].exists_one(isSet, isSet)'
+                      - message: only a claim can be writable. Remove writable, or
+                          use scratch for temporary files
+                        rule: '!has(self.writable) || !self.writable || has(self.claim)'
+                      - message: subPath cannot be used with secretProviderClass.
+                          Remove subPath, and mount the whole directory
+                        rule: '!has(self.subPath) || !has(self.secretProviderClass)'
+                      - message: subPath must be a relative path within the claim,
+                          without '..', such as uploads/eu
+                        rule: '!has(self.subPath) || !has(self.claim) || !self.subPath.matches(''^/|(^|/)[.][.](/|$)'')'
+                      - message: subPath must be a key of the Secret or ConfigMap,
+                          such as tls.key
+                        rule: '!has(self.subPath) || !(has(self.secret) || has(self.configMap))
+                          || self.subPath.matches(''^[-._a-zA-Z0-9]{1,253}$'') &&
+                          self.subPath != ''.'' && !self.subPath.startsWith(''..'')'
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - path
+                    x-kubernetes-list-type: map
                   nodeSelector:
                     additionalProperties:
                       type: string
@@ -4135,7 +4269,7 @@ spec:
                       type: string
                     description: |-
                       secretFiles maps paths to the names of Secrets. Each Secret is mounted into the container as a directory. The
-                      pods restart when one of these Secrets changes.
+                      pods restart when one of these Secrets changes. To mount a single key as a file, use mounts.
                     maxProperties: 16
                     type: object
                     x-kubernetes-validations:
@@ -4169,8 +4303,9 @@ spec:
                       pods. Workers, jobs and the migration do not inherit them.
                     items:
                       description: |-
-                        Sidecar is an additional container that starts before the main container of its process, and stops after it. It
-                        shares the pod's network, the Application's volume and the scratch directories.
+                        Sidecar is an additional container that starts before the main container of its process. It keeps running until the
+                        main container has stopped, unless runOnce is set. It shares the pod's network, the Application's volume, the mounted
+                        claims and the scratch directories.
                       properties:
                         args:
                           description: args are the arguments of the command.
@@ -4486,6 +4621,11 @@ spec:
                           maximum: 2147483647
                           minimum: 1
                           type: integer
+                        runOnce:
+                          description: |-
+                            runOnce makes this an init container, which must exit with 0 before the next container in the list starts. It
+                            runs in every pod of its process. Defaults to false.
+                          type: boolean
                         secretFiles:
                           additionalProperties:
                             type: string
@@ -4497,6 +4637,12 @@ spec:
                       - image
                       - name
                       type: object
+                      x-kubernetes-validations:
+                      - message: a container with runOnce exits before the main container
+                          starts, so it cannot have ports or a healthCheck. Remove
+                          them, or remove runOnce
+                        rule: '!has(self.runOnce) || !self.runOnce || !has(self.healthCheck)
+                          && (!has(self.ports) || size(self.ports) == 0)'
                     maxItems: 8
                     type: array
                     x-kubernetes-list-map-keys:
@@ -5209,6 +5355,10 @@ spec:
             which must not exceed 52 characters. Shorten the job's name
           rule: '!has(self.spec.jobs) || self.spec.jobs.all(j, size(self.metadata.name)
             + size(j.name) < 52)'
+        - message: the ConfigMap with the Application's name belongs to the operator,
+            and cannot be mounted. Give your ConfigMap another name
+          rule: '!has(self.spec.workload) || !has(self.spec.workload.mounts) || self.spec.workload.mounts.all(m,
+            !has(m.configMap) || m.configMap != self.metadata.name)'
     served: true
     storage: true
     subresources:

@@ -1,0 +1,122 @@
+package process
+
+import (
+	"maps"
+	"path"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
+)
+
+// fileExtensions are the extensions by which a mount path is taken for the path of a file. Other extensions are not
+// enough, because directories such as conf.d and example.com have them too.
+var fileExtensions = []string{
+	".cfg", ".cnf", ".conf", ".crt", ".env", ".html", ".ini", ".jks", ".js", ".json", ".key", ".p12", ".pem", ".pfx",
+	".php", ".properties", ".py", ".rb", ".sh", ".sql", ".toml", ".txt", ".xml", ".yaml", ".yml",
+}
+
+// mountClaims mounts the claims in spec.workload.mounts into the main container. Call it before the sidecars are
+// rendered, which copy the mounts of the main container.
+func mountClaims(pod *corev1ac.PodSpecApplyConfiguration, mounts []v1alpha1.Mount) {
+	for _, mount := range mounts {
+		if mount.Claim == "" {
+			continue
+		}
+		claim := corev1ac.PersistentVolumeClaimVolumeSource().WithClaimName(mount.Claim)
+		// The kubelet does not apply the pod's fsGroup to a read-only volume, so its files keep their owners.
+		if !spec.WritesTo(mounts, mount.Claim) {
+			claim.WithReadOnly(true)
+		}
+		addMount(pod, mount, sourceVolume("claim", mount.Claim).WithPersistentVolumeClaim(claim))
+	}
+}
+
+// mountConfiguration mounts the Secrets, ConfigMaps and SecretProviderClasses in spec.workload.mounts into the main
+// container. Call it after the sidecars are rendered, because they do not receive these mounts.
+func mountConfiguration(pod *corev1ac.PodSpecApplyConfiguration, mounts []v1alpha1.Mount) {
+	for _, mount := range mounts {
+		// Select a single key in the volume too. With only a subPath, the kubelet would mount an empty directory in
+		// place of a missing key.
+		var items []*corev1ac.KeyToPathApplyConfiguration
+		if mount.SubPath != "" {
+			items = append(items, corev1ac.KeyToPath().WithKey(mount.SubPath).WithPath(mount.SubPath))
+		}
+		switch {
+		case mount.Secret != "":
+			secret := corev1ac.SecretVolumeSource().WithSecretName(mount.Secret).WithItems(items...)
+			addMount(pod, mount, sourceVolume("secret", mount.Secret, mount.SubPath).WithSecret(secret))
+		case mount.ConfigMap != "":
+			configMap := corev1ac.ConfigMapVolumeSource().WithName(mount.ConfigMap).WithItems(items...)
+			addMount(pod, mount, sourceVolume("configMap", mount.ConfigMap, mount.SubPath).WithConfigMap(configMap))
+		case mount.SecretProviderClass != "":
+			store := corev1ac.CSIVolumeSource().
+				WithDriver(spec.SecretStoreDriver).
+				WithReadOnly(true).
+				WithVolumeAttributes(map[string]string{"secretProviderClass": mount.SecretProviderClass})
+			addMount(pod, mount, sourceVolume("store", mount.SecretProviderClass).WithCSI(store))
+		}
+	}
+}
+
+// sourceVolume returns a volume that is named after its source, so that all mounts of one source share a volume. The
+// kubelet cannot start a pod that has two volumes for the same claim.
+func sourceVolume(source ...string) *corev1ac.VolumeApplyConfiguration {
+	return corev1ac.Volume().WithName(spec.MountPrefix + pathKey(path.Join(source...)))
+}
+
+// addMount mounts a volume into the main container, and adds the volume to the pod unless it is already there.
+func addMount(pod *corev1ac.PodSpecApplyConfiguration, mount v1alpha1.Mount, volume *corev1ac.VolumeApplyConfiguration) {
+	if !slices.ContainsFunc(pod.Volumes, func(v corev1ac.VolumeApplyConfiguration) bool { return *v.Name == *volume.Name }) {
+		pod.WithVolumes(volume)
+	}
+	target := corev1ac.VolumeMount().WithName(*volume.Name).WithMountPath(mount.Path)
+	if mount.SubPath != "" {
+		target.WithSubPath(mount.SubPath)
+	}
+	if !mount.Writable {
+		target.WithReadOnly(true)
+	}
+	pod.Containers[0].WithVolumeMounts(target)
+}
+
+// mountWarnings returns a hint for each Secret or ConfigMap that a container mounts as a directory although its path
+// looks like a file, and for each value in secretFiles that cannot be the name of a Secret. Inherited settings are
+// reported only for the workload.
+func mountWarnings(container spec.Process) (warnings []warning.Warning) {
+	if !container.IsSidecar && !container.IsWorkload() {
+		return nil
+	}
+	for _, mount := range container.Workload.Mounts {
+		hasKeys := mount.Secret != "" || mount.ConfigMap != ""
+		if hasKeys && mount.SubPath == "" && looksLikeFile(mount.Path) {
+			warnings = append(warnings, warning.Hint("spec.workload.mounts makes %s a directory with one file for each "+
+				"key. To mount a single key as that file, set subPath to the name of the key", mount.Path))
+		}
+	}
+	advice := "use spec.workload.mounts with subPath"
+	if container.IsSidecar {
+		advice = "mount the Secret at the parent directory, and name the key after the file"
+	}
+	for _, mountPath := range slices.Sorted(maps.Keys(container.Workload.SecretFiles)) {
+		switch secret := container.Workload.SecretFiles[mountPath]; {
+		// Do not quote the value, which may be the secret content itself.
+		case len(validation.IsDNS1123Subdomain(secret)) > 0:
+			warnings = append(warnings, warning.Hint("the value for %s in spec.%s.secretFiles cannot be the name of "+
+				"a Secret. Give only the name, such as shop-tls. To mount a single key, %s",
+				mountPath, container.Field, advice))
+		case looksLikeFile(mountPath):
+			warnings = append(warnings, warning.Hint("spec.%s.secretFiles makes %s a directory with one file for each "+
+				"key. To mount a single key as that file, %s", container.Field, mountPath, advice))
+		}
+	}
+	return warnings
+}
+
+func looksLikeFile(mountPath string) bool {
+	return slices.Contains(fileExtensions, path.Ext(mountPath))
+}

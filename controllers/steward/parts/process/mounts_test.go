@@ -1,0 +1,98 @@
+package process_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
+)
+
+func TestPathsMustDiffer(t *testing.T) {
+	const sidecar = "sidecars: [{name: proxy, image: a, files: {/a: b}}]"
+	for fields, want := range map[string]string{
+		"mounts: [{path: /a, secret: a}, {path: /a/, claim: a}]":  "spec.workload mounts /a twice",
+		"mounts: [{path: /a, secret: a}], files: {/a: b}":         "spec.workload mounts /a twice",
+		"mounts: [{path: /a, claim: a}], " + sidecar:              "spec.workload.sidecars[proxy] mounts /a twice",
+		"mounts: [{path: /a, secret: a}], " + sidecar:             "",
+		"mounts: [{path: /a, claim: a}, {path: /a/b, secret: a}]": "",
+	} {
+		f := stewardtest.New(t, "workload: {image: a, "+fields+"}")
+		if problem := f.Child(stewardtest.Workload).SkipApply; want == "" {
+			f.Expect(problem).To(BeNil(), fields)
+		} else {
+			f.Expect(problem).To(HaveField("Message", HavePrefix(want)), fields)
+		}
+	}
+}
+
+// A held release and a rollback know only the pod template, and must wait for the same objects as the spec does.
+func TestUsesAreRecoveredFromThePod(t *testing.T) {
+	f := stewardtest.New(t, `
+workload:
+  image: a
+  mounts: [{path: /a, secret: a, subPath: uri}, {path: /b, configMap: b}, {path: /c, claim: c, subPath: d}]
+  sidecars: [{name: fetch, image: a, runOnce: true, env: [{name: A, valueFrom: {secretKeyRef: {name: login, key: uri}}}]}]`)
+	f.Applied()
+	workload := spec.WorkloadOf(f.App)
+	// The first use is the Secret that is named after the Application.
+	f.Expect(rollout.EarlierUses(f.App, f.Snap)).To(ContainElements(workload.Uses()[1:]))
+	f.Expect(spec.ValuesOf(workload.Uses())).NotTo(ContainElement(HaveField("Name", "c")))
+}
+
+func TestMountHints(t *testing.T) {
+	for fields, want := range map[string]string{
+		"mounts: [{path: /app/key.pem, secret: a}]":                      "makes /app/key.pem a directory",
+		"mounts: [{path: /app/.env, configMap: a}]":                      "set subPath",
+		"secretFiles: {/app/config.json: a}":                             "use spec.workload.mounts with subPath",
+		"secretFiles: {/etc/tls: shop-tls/hunter2}":                      "/etc/tls in spec.workload.secretFiles cannot be the name",
+		"sidecars: [{name: a, image: a, secretFiles: {/tls: Hunter2}}]":  "spec.workload.sidecars[a].secretFiles cannot be the name",
+		"mounts: [{path: /app/key.pem, secret: a, subPath: uri}]":        "",
+		"mounts: [{path: /etc/conf.d, configMap: a}]":                    "",
+		"mounts: [{path: /srv/example.com, secret: a}]":                  "",
+		"mounts: [{path: /data.json, claim: a}], secretFiles: {/tls: a}": "",
+	} {
+		f := stewardtest.New(t, "{workload: {image: a, "+fields+"}, workers: [{name: mail}]}")
+		var warnings []warning.Warning
+		for _, p := range spec.Processes(f.App) {
+			warnings = append(warnings, process.Warnings(f.App, f.Snap, p)...)
+		}
+		if want == "" {
+			f.Expect(warnings).To(BeEmpty(), fields)
+			continue
+		}
+		f.Expect(warnings).To(ConsistOf(And(
+			HaveField("Severity", warning.SeverityHint),
+			HaveField("Text", And(ContainSubstring(want), Not(ContainSubstring("unter2")))))), fields)
+	}
+}
+
+func TestDrainAppliesToProcessesWithPorts(t *testing.T) {
+	const shutdown = "{..preStop.sleep.seconds}/{..terminationGracePeriodSeconds}"
+	f := stewardtest.New(t, "workload: {image: a, drainSeconds: 25}")
+	f.Expect(stewardtest.Texts(f.Child(stewardtest.Workload).Warnings)).To(ConsistOf(ContainSubstring("drainSeconds has no effect")))
+
+	f.Edit("workers: [{name: api, terminationGracePeriodSeconds: 60, " + stewardtest.TwoPorts + "}]")
+	f.Expect(f.Child(stewardtest.Workload).Warnings).To(BeEmpty())
+	f.Expect(f.Field(stewardtest.Workload, shutdown)).To(Equal("/"))
+	f.Expect(f.Field("Deployment shop-api", shutdown)).To(Equal("25/85"))
+}
+
+// The oldest set of defaults has no preStop hook. Setting the field must change the template nevertheless.
+func TestDrainUnderOldDefaults(t *testing.T) {
+	f := stewardtest.New(t, "workload: {image: a, "+stewardtest.TwoPorts+"}")
+	f.Snap.Workload.LegacyHash = f.Snap.Workload.Hash
+	f.Applied()
+	delete(f.Snap.Workload.Deployment.Spec.Template.Annotations, v1alpha1.AnnotationDefaults)
+	f.Applied()
+	f.Expect(f.Snap.Workload.Deployment.Annotations).To(HaveKey(defaults.AnnotationTemplateHash))
+	f.Expect(f.Field(stewardtest.Workload, "{..preStop}")).To(BeEmpty())
+	f.Edit("workload: {drainSeconds: 25}")
+	f.Expect(f.Field(stewardtest.Workload, "{..preStop.sleep.seconds}")).To(Equal("25"))
+}
