@@ -9,7 +9,7 @@ spec:
   owner: payments@example.com
   workload: {image: shop, readinessProbe: {httpGet: {path: /healthz}}}
 #> a.yaml: Application default/a
-#>   spec.workload.readinessProbe: unknown field: did you mean healthCheck? spec.workload also accepts args, command, env, envFrom, files, generate, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#>   spec.workload.readinessProbe: unknown field: did you mean healthCheck? spec.workload also accepts apiToken, args, command, drainSeconds, env, envFrom, files, generate, image, imagePullSecrets, injectCredentials, mounts, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 1 mistake
 ---
 # The replicas of a Deployment.
@@ -122,7 +122,7 @@ spec:
     image: shop
     database: {}
 #> a.yaml: Application default/a
-#>   spec.workload.database: unknown field: did you mean spec.database? spec.workload accepts args, command, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#>   spec.workload.database: unknown field: did you mean spec.database? spec.workload accepts apiToken, args, command, drainSeconds, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, mounts, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 1 mistake
 ---
 # steward: a tier that does not exist, and a choice in lower case.
@@ -229,7 +229,7 @@ spec:
   database: {backup: false}
 #> a.yaml: Application default/a
 #>   spec.database.backup: must be a block: write {enabled: false}
-#>   spec.workload.port: unknown field: did you mean ports or spec.workload.healthCheck.port? spec.workload also accepts args, command, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#>   spec.workload.port: unknown field: did you mean ports or spec.workload.healthCheck.port? spec.workload also accepts apiToken, args, command, drainSeconds, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, mounts, nodeSelector, podAnnotations, podLabels, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 2 mistakes
 ---
 # steward: a block that is turned off.
@@ -533,3 +533,55 @@ spec:
 #>   spec.observability.alerts[1].runbook_url: unknown field: put the link into description
 #>   spec.observability.alerts[1].severity: unknown field: for critical severity, set urgent: true. All other alerts are warnings
 #> error: the manifest has 10 mistakes
+---
+# The pod fields of a Deployment.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload:
+    image: shop
+    imagePullPolicy: Always
+    automountServiceAccountToken: true
+    lifecycle: {preStop: {sleep: {seconds: 20}}}
+    initContainers: [{name: fetch, image: fetch}]
+    volumeMounts: [{name: media, mountPath: /media}]
+  volumes: [{name: media, persistentVolumeClaim: {claimName: media}}]
+#> a.yaml: Application default/a
+#>   spec.volumes: unknown field: list each Secret, ConfigMap, existing claim or SecretProviderClass in spec.workload.mounts, as in {path: /media, claim: media}. Use spec.workload.scratch for an emptyDir, and spec.volume for new storage
+#>   spec.workload.automountServiceAccountToken: unknown field: pods have no API token unless you set spec.workload.apiToken: true
+#>   spec.workload.imagePullPolicy: unknown field: remove it, and give each release a new tag or digest. Pushing to the same tag restarts no pods and runs no migration, and nodes may keep the old image
+#>   spec.workload.initContainers: unknown field: list each init container under the sidecars of its process, such as spec.workload.sidecars, and set runOnce: true. To change a database schema, use spec.migration instead
+#>   spec.workload.lifecycle: unknown field: hooks are not supported. In place of a preStop sleep, set spec.workload.drainSeconds. Do other cleanup when the process receives SIGTERM
+#>   spec.workload.volumeMounts: unknown field: list each Secret, ConfigMap, existing claim or SecretProviderClass in spec.workload.mounts, as in {path: /media, claim: media}. Use spec.workload.scratch for an emptyDir, and spec.volume for new storage
+#> error: the manifest has 6 mistakes
+---
+# The same fields in a worker and its sidecar.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop}
+  workers: [{name: mail, initContainers: [], sidecars: [{name: proxy, image: proxy, volumeMounts: []}]}]
+#> a.yaml: Application default/a
+#>   spec.workers[0].initContainers: unknown field: list each init container under the sidecars of its process, such as spec.workload.sidecars, and set runOnce: true. To change a database schema, use spec.migration instead
+#>   spec.workers[0].sidecars[0].volumeMounts: unknown field: list each Secret, ConfigMap, existing claim or SecretProviderClass in spec.workload.mounts, as in {path: /media, claim: media}. Use spec.workload.scratch for an emptyDir, and spec.volume for new storage
+#> error: the manifest has 2 mistakes
+---
+# A mount in the form of a volumeMount.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, mounts: [{mountPath: /media, claim: media, readOnly: false}]}
+#> a.yaml: Application default/a
+#>   spec.workload.mounts[0].mountPath: unknown field: did you mean path? spec.workload.mounts[0] also accepts claim, configMap, secret, secretProviderClass, subPath, writable
+#>   spec.workload.mounts[0].path: is required: add text such as /etc/shop (path is where the source appears in the container)
+#>   spec.workload.mounts[0].readOnly: unknown field: spec.workload.mounts[0] accepts claim, configMap, path, secret, secretProviderClass, subPath, writable
+#> error: the manifest has 3 mistakes

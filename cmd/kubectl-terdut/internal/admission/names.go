@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -47,6 +48,31 @@ var prometheusKeys = map[string]string{
 	"rules":  "rule groups are not supported: list each rule directly under alerts",
 }
 
+// podKeys maps the keys of a pasted Deployment or Compose service that have no field of the same form to advice.
+var podKeys = map[string]string{
+	"volumes":      mountAdvice,
+	"volumeMounts": mountAdvice,
+	"initContainers": "list each init container under the sidecars of its process, such as spec.workload.sidecars, and " +
+		"set runOnce: true. To change a database schema, use spec.migration instead",
+	"lifecycle": "hooks are not supported. In place of a preStop sleep, set spec.workload.drainSeconds. Do other " +
+		"cleanup when the process receives SIGTERM",
+	"automountServiceAccountToken": "pods have no API token unless you set spec.workload.apiToken: true",
+	"imagePullPolicy": "remove it, and give each release a new tag or digest. Pushing to the same tag restarts no " +
+		"pods and runs no migration, and nodes may keep the old image",
+}
+
+const mountAdvice = "list each Secret, ConfigMap, existing claim or SecretProviderClass in spec.workload.mounts, as in " +
+	"{path: /media, claim: media}. Use spec.workload.scratch for an emptyDir, and spec.volume for new storage"
+
+// processBlock matches the path of an Application's spec, of one of its processes, and of a sidecar.
+var processBlock = regexp.MustCompile(`^spec(\.(workload|migration|(workers|jobs)\[\d+\])(\.sidecars\[\d+\])?)?$`)
+
+// describesPods reports whether an object is a part of an Application into which users may paste the fields of a pod.
+func describesPods(block *location) bool {
+	isOtherKind := block.path == "spec" && !slices.Contains(fieldsOf(block), "workload")
+	return processBlock.MatchString(block.path) && !isOtherKind
+}
+
 // unknownField returns the advice for a field that the schema of the enclosing object does not declare. It suggests
 // fields that the user may have meant, and lists the valid fields.
 func unknownField(block *location, name string) string {
@@ -60,6 +86,9 @@ func unknownField(block *location, name string) string {
 			"disable it, remove the whole block, and use kubectl terdut plan to check what would be deleted", block.path)
 	}
 	if text, found := prometheusKeys[name]; found && strings.Contains(block.path, ".observability.alerts[") {
+		return "unknown field: " + text
+	}
+	if text, found := podKeys[name]; found && describesPods(block) {
 		return "unknown field: " + text
 	}
 	near := counterparts[name]
