@@ -22,6 +22,8 @@ keda            shared     keda,valkey,kube-router                         iptab
 routing         shared     traefik                                         nginx,php-fpm
 +shared-routes  shared     traefik                                         -
 cert-manager    shared     cert-manager,traefik                            -
+mounts          shared     -                                               busybox
+secret-store    shared     secret-store                                    busybox
 services        shared     django,miniflux,gitea,valkey,traefik,monitoring -
 read-only       shared     backups,restic,miniflux,valkey                  barman-cli-cloud,busybox
 recipes         shared     traefik                                         mariadb-server

@@ -152,6 +152,7 @@ for group; do
 	keda | tekton) directory=$group build_static "$group" tool ;;
 	prometheus) install_prometheus ;;
 	monitoring) ./install.sh prometheus kube-state-metrics prometheus-operator ;;
+	secret-store) directory=secret-store build_static secret-store ". tool" ;;
 	velero) directory=velero build_static velero ". tool" -tags=disable_grpc_modules ;;
 	backups)
 		directory=barman build_static barman tool

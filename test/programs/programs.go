@@ -78,6 +78,8 @@ var locations = map[string]struct{ group, directory string }{
 	"weed":                       {"backups", "seaweedfs"},
 	"velero":                     {"velero", "velero"},
 	"velero-plugin-for-aws":      {"velero", "velero"},
+	"secrets-store-csi-driver":   {"secret-store", "secret-store"},
+	"secret-store":               {"secret-store", "secret-store"},
 	"restic":                     {"restic", "restic"},
 	"rabbitmq-server":            {"rabbitmq", "rabbitmq"},
 	"kube-state-metrics":         {"monitoring", "node"},

@@ -74,3 +74,12 @@ func (a application) status(ctx context.Context) string {
 	cluster.Progressf("$ kubectl terdut status -n %s\n%s", a.namespace, output)
 	return output
 }
+
+// message returns the message of a condition, or "" if the Application does not have the condition.
+func (a application) message(ctx context.Context, conditionType string) string {
+	GinkgoHelper()
+	if condition := meta.FindStatusCondition(a.get(ctx).Status.Conditions, conditionType); condition != nil {
+		return condition.Message
+	}
+	return ""
+}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -21,6 +22,9 @@ import (
 // timeout is how long a change may take.
 const timeout = 6 * time.Minute
 
+// withoutDatabase lists the parts that do not need CloudNativePG if they run alone.
+var withoutDatabase = []string{sharedRoutes, teamAlerts, "mounts", "secret-store"}
+
 func TestInterop(t *testing.T) {
 	if os.Getenv("INTEROP") == "" {
 		t.Skip("this needs a whole node: make interop")
@@ -33,7 +37,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	if part := GinkgoLabelFilter(); part == platform || part == local || part == pager { // their pages install the operator
 		return
 	}
-	if part := GinkgoLabelFilter(); part != sharedRoutes && part != teamAlerts {
+	if part := GinkgoLabelFilter(); !slices.Contains(withoutDatabase, part) {
 		cluster.InstallOnce("CloudNativePG", func() { cluster.InstallCloudNativePG(ctx) })
 	}
 	installOperator(ctx)
