@@ -68,6 +68,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 	if err = process.ReadLastPods(ctx, reader, app, snap, choice); err != nil {
 		return nil, nil, err
 	}
+	if err = migration.ReadRestart(ctx, reader, app, snap, choice, &facts.Migration); err != nil {
+		return nil, nil, err
+	}
 	if err = cutover.Read(ctx, reader, app, snap, choice, &facts.Cutover); err != nil {
 		return nil, nil, err
 	}

@@ -31,6 +31,7 @@ type Facts struct {
 	Cache      cache.Facts
 	Queue      queue.Facts
 	Process    process.Facts
+	Migration  migration.Facts
 	Cutover    cutover.Facts
 	Route      route.Facts
 	Backup     backup.Facts
@@ -66,7 +67,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionWorkloadReady, process.RenderWorkload(app, snap, choice, running, &facts.Process)),
 		under(v1alpha1.ConditionVolumeReady, volume.RenderRestore(app, snap)),
 		under(v1alpha1.ConditionVolumeBackupReady, backup.RenderVolume(app, snap)),
-		under(v1alpha1.ConditionMigrationReady, migration.Render(app, snap, choice, running)),
+		under(v1alpha1.ConditionMigrationReady, migration.Render(app, snap, choice, running, &facts.Migration)),
 		under(v1alpha1.ConditionWorkersReady, process.RenderWorkers(app, snap, choice, running)),
 		under(v1alpha1.ConditionJobsReady, process.RenderJobs(app, snap, choice, running)),
 		under(v1alpha1.ConditionRouteReady, route.Render(app, snap, choice, running, &facts.Route)),

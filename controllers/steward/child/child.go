@@ -121,9 +121,9 @@ func Custom(app *v1alpha1.Application, ref kinds.Ref, metadata metav1.ObjectMeta
 // parameter identifies the target of that action, for example the UID of a database. If the subject is not empty and
 // the existing resource was created for a different subject, the resource is deleted and recreated. The annotations may
 // be nil.
-func OneShot[Status any](
+func OneShot[Spec, Status any](
 	app *v1alpha1.Application, subject string, annotations map[string]string,
-	existing *kinds.Object[struct{}, Status], ref kinds.Ref, objectSpec any, needs ...kinds.Ref,
+	existing *kinds.Object[Spec, Status], ref kinds.Ref, objectSpec any, needs ...kinds.Ref,
 ) Child {
 	annotations = labels.Merge(annotations, labels.Set{spec.AnnotationMadeFor: subject})
 	c := Custom(app, ref, metav1.ObjectMeta{Labels: Labels(app), Annotations: annotations}, objectSpec, needs...)

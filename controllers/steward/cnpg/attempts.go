@@ -68,6 +68,14 @@ func retriesBootstrap(pod corev1.Pod) bool {
 	return hasBootstrap && pods.ContainerStatus(pod.Status.ContainerStatuses, postgresContainer).RestartCount == 0
 }
 
+// CopiesData reports whether a pod is restoring, cloning or upgrading the data of an instance. Depending on the version
+// of CloudNativePG, that happens in a Job or in an init container. A repeated attempt in the same pod does not count.
+func CopiesData(pod *corev1.Pod) bool {
+	bootstrap := pods.ContainerStatus(pod.Status.InitContainerStatuses, bootstrapContainer)
+	isRunningJob := pod.Labels[LabelJobRole] != "" && pod.Status.Phase == corev1.PodRunning
+	return isRunningJob || (bootstrap.State.Running != nil && bootstrap.RestartCount == 0)
+}
+
 // OwnPods returns those of the given pods that are not older than the Cluster. Older pods are left over from a deleted
 // Cluster with the same name.
 func OwnPods(cluster *Cluster, members []corev1.Pod) []corev1.Pod {

@@ -17,6 +17,8 @@ const (
 	// LabelCluster is the label that CloudNativePG sets on every object that it creates for a Cluster. Its value is the
 	// name of the Cluster.
 	LabelCluster = "cnpg.io/cluster"
+	// LabelJobRole is the label on the pod of a Job that initializes, restores, clones or upgrades an instance.
+	LabelJobRole = "cnpg.io/jobRole"
 	// AnnotationHibernation is the annotation that hibernates a Cluster. While its value is "on", CloudNativePG keeps
 	// the Cluster's pods stopped.
 	AnnotationHibernation = "cnpg.io/hibernation"
@@ -144,7 +146,15 @@ type Affinity struct {
 
 // Database is a CloudNativePG Database as read from the API server. It represents one logical database within a
 // Cluster.
-type Database = kinds.Object[struct{}, DatabaseStatus]
+type Database = kinds.Object[DatabaseSpec, DatabaseStatus]
+
+// ReclaimRetain is the reclaim policy under which a logical database survives the deletion of its Database object.
+const ReclaimRetain = "retain"
+
+// DatabaseSpec contains the fields that the operator reads from the spec of a Database.
+type DatabaseSpec struct {
+	ReclaimPolicy string `json:"databaseReclaimPolicy"`
+}
 
 // DatabaseStatus reports whether CloudNativePG has created a logical database and installed its extensions, and which
 // generation of the Database object that result applies to.

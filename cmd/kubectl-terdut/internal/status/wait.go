@@ -18,8 +18,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restart"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -222,12 +222,12 @@ func (r *Report) awaitedDatabase(ctx context.Context, c client.Reader, since tim
 		if !o.Is(resource.Application) || decode.Into(o.Object, app) != nil {
 			continue
 		}
-		awaited, err := database.AwaitedRestart(ctx, c, app, since, time.Now())
+		pending, err := restart.Find(ctx, c, app, spec.Database(app), since, time.Now())
 		switch {
 		case err != nil && IsTransient(err):
 			return "", err
-		case awaited != "":
-			return o.Key() + ": " + awaited, nil
+		case pending != nil:
+			return o.Key() + ": " + pending.State, nil
 		}
 	}
 	return "", nil

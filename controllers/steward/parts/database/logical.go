@@ -40,7 +40,8 @@ type logicalDatabase struct {
 }
 
 // renderLogicalDatabases returns a CloudNativePG Database object for each logical database. CloudNativePG processes
-// each generation of such an object only once, so the objects are recreated whenever the Cluster is replaced.
+// each generation of such an object only once, so the objects are recreated whenever the Cluster is replaced, and when
+// the user requests a reconcile.
 func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (children []child.Child) {
 	cluster := spec.Database(app)
 	for _, logical := range logicalDatabases(app) {
@@ -48,7 +49,7 @@ func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, fact
 			Cluster:       corev1.LocalObjectReference{Name: cluster.Name},
 			Name:          logical.Database,
 			Owner:         spec.OwnDatabase,
-			ReclaimPolicy: "retain",
+			ReclaimPolicy: cnpg.ReclaimRetain,
 			Extensions:    extensionsOf(app),
 		}
 		existing := facts.LogicalDatabases[logical.Name]
@@ -56,6 +57,7 @@ func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, fact
 		if snap.Database == nil {
 			database.SkipApply = spec.Progressing("%s", cluster.Ref)
 		}
+		database.Obsolete = database.Obsolete || reinstalls(snap, existing)
 		// Do not recreate the Database object before the new Cluster has started. Only a running instance can remove
 		// the object's finalizer, and until then the Cluster's state is more useful to report than a pending deletion.
 		database.Obsolete = database.Obsolete && cnpg.HasStarted(snap.Database)
@@ -65,6 +67,16 @@ func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, fact
 		children = append(children, database)
 	}
 	return children
+}
+
+// reinstalls reports whether a Database object is being recreated, so that CloudNativePG restores the extensions that a
+// user has dropped. Deleting the object drops nothing, unless its reclaim policy has been edited manually.
+func reinstalls(snap *live.Snapshot, existing *cnpg.Database) bool {
+	if existing == nil || !snap.ClusterServes() {
+		return false
+	}
+	isRequested := snap.Retry && existing.Status.Applied && existing.Spec.ReclaimPolicy == cnpg.ReclaimRetain
+	return isRequested || existing.DeletionTimestamp != nil
 }
 
 // logicalDatabases returns the logical databases that need a CloudNativePG Database object. The default database comes

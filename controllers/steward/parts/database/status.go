@@ -333,7 +333,7 @@ func upgradeProblem(
 		problem.Message += ": " + stuck.Message
 	}
 	for i := range members {
-		if pod := &members[i]; pod.Labels["cnpg.io/jobRole"] == "major-upgrade" && pod.Status.Phase == corev1.PodFailed {
+		if pod := &members[i]; pod.Labels[cnpg.LabelJobRole] == "major-upgrade" && pod.Status.Phase == corev1.PodFailed {
 			problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed,
 				"the major upgrade failed, and the database is stopped. See kubectl -n %s logs %s --all-containers. "+
 					"To start the database again with its previous version, set spec.database.version to \"%d\"",

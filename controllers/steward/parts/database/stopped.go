@@ -1,8 +1,6 @@
 package database
 
 import (
-	"time"
-
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -10,11 +8,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restart"
 )
-
-// restartTime is how long database instances may be unready before the operator stops treating that as a normal
-// restart.
-const restartTime = 5 * time.Minute
 
 // WhyStopped returns the reason why a database that should be running is stopped, such as a full disk or manual
 // hibernation. It returns an empty string if the database is serving or may still be starting.
@@ -36,7 +31,7 @@ func WhyStopped(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) st
 		return "it was hibernated manually"
 	case cluster.Annotations[cnpg.AnnotationFenced] != "":
 		return "it was fenced manually"
-	case ready != nil && ready.Status == metav1.ConditionFalse && snap.Now.Sub(ready.LastTransitionTime.Time) >= restartTime:
+	case ready != nil && ready.Status == metav1.ConditionFalse && snap.Now.Sub(ready.LastTransitionTime.Time) >= restart.NormalDuration:
 		return status.Shorten(ready.Message)
 	}
 	return ""

@@ -29,8 +29,10 @@ const recheckInterval = 15 * time.Second
 
 // Render returns the migration Job. It returns nil if the spec has no migration, during a rollback, and once a result
 // that allows the release to continue has been recorded.
-func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
-	if app.Spec.Migration == nil || choice.RollbackTo != 0 || choice.RecordedResult(snap, rollout.MigrationID(app, snap)) != "" {
+func Render(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts,
+) []child.Child {
+	if !isNeeded(app, snap, choice) {
 		return nil
 	}
 	p := spec.MigrationOf(app)
@@ -85,9 +87,14 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	// Also wait until the workload could start. Before that, the revision has no ControllerRevision in which to store
 	// the migration's result.
 	default:
-		job.SkipApply = cmp.Or(job.SkipApply, guard.CannotStart(app, snap, spec.WorkloadOf(app)), awaitData(app, snap))
+		job.SkipApply = cmp.Or(job.SkipApply, guard.CannotStart(app, snap, spec.WorkloadOf(app)),
+			awaitRestart(snap, facts.Restart), awaitData(app, snap))
 	}
 	return []child.Child{job}
+}
+
+func isNeeded(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
+	return app.Spec.Migration != nil && choice.RollbackTo == 0 && choice.RecordedResult(snap, rollout.MigrationID(app, snap)) == ""
 }
 
 // isObsolete reports whether the existing migration Job must be deleted so that a new one can be created. A running

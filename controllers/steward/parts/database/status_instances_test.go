@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -39,7 +38,6 @@ const (
 	podWithMemory = `metadata: {name: c, annotations: {cnpg.io/podSpec: '{"containers":[{"name":"postgres","resources":{"limits":`
 	smallerPod    = podWithMemory + `{"memory":"1Gi"}}}]}'}}`
 	currentPod    = podWithMemory + `{"memory":"2Gi"}}}]}'}}`
-	startingPod   = currentPod + ", status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-12-03T09:11:50Z'}]}"
 	absentPod     = smallerPod + ", status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-12-03T09:00:00Z'}]}"
 	crashingPod   = currentPod + ", status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-12-03T09:11:50Z'}], " +
 		"containerStatuses: [{name: postgres, restartCount: 3, lastState: {terminated: {exitCode: 1}}}]}"
@@ -80,29 +78,6 @@ func served(t *testing.T) *stewardtest.Fixture {
 	f.App.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionTrue}}
 	f.Snap.Objects = map[kinds.Ref]client.Object{spec.Database(f.App).Ref: &unstructured.Unstructured{}}
 	return f
-}
-
-func TestAwaitedRestart(t *testing.T) {
-	for name, c := range map[string]struct {
-		age               time.Duration
-		status, pod, want string
-	}{
-		"just applied":             {time.Second, allReady, currentPod, "Cluster shop-db is ready, but a recent change may still restart it"},
-		"a change without restart": {time.Minute, allReady, currentPod, ""},
-		"a size that is not seen":  {time.Minute, allReady, smallerPod, "Cluster shop-db still has to restart to apply a change"},
-		"a standby restarts": {time.Minute, inactive, startingPod,
-			"Cluster shop-db is applying a change: Waiting for the instances to become active"},
-		"an earlier change":         {time.Hour, inactive, startingPod, ""},
-		"a standby crashes":         {time.Second, applying, crashingPod, ""},
-		"a standby is away so long": {time.Second, inactive, absentPod, ""},
-	} {
-		f := served(t)
-		api := newInstances(t, c.status, c.pod)
-		api.cluster.ManagedFields = []metav1.ManagedFieldsEntry{
-			{Manager: apply.FieldManager, Operation: metav1.ManagedFieldsOperationApply, Time: new(metav1.NewTime(f.Snap.Now.Add(-c.age)))},
-		}
-		f.Expect(database.AwaitedRestart(t.Context(), api, f.App, f.Snap.Now.Add(-5*time.Minute), f.Snap.Now)).To(Equal(c.want), name)
-	}
 }
 
 func TestChangeWaitsForABrokenStandby(t *testing.T) {

@@ -1,0 +1,48 @@
+package restart
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+)
+
+// inspectDatabase looks for a restart of a CloudNativePG Cluster. It does not need to know which fields cause one,
+// because the Cluster's Ready condition is False from the first step of a rolling update to the last.
+func inspectDatabase(object client.Object, members []corev1.Pod, now time.Time) (observation, error) {
+	var cluster *cnpg.Cluster
+	if err := live.Decode(object, &cluster); err != nil {
+		return observation{}, err
+	}
+	switch {
+	case hasBrokenStandby(cluster, members, now), wasUnreadyLongBefore(cluster, apply.LastApplied(object)):
+		return observation{isBlocked: true}, nil
+	case !cnpg.IsComplete(cluster):
+		return observation{state: "is applying a change: " + status.Shorten(cluster.Status.Phase)}, nil
+	case cnpg.NeedsRestart(cluster, members):
+		return observation{state: "still has to restart to apply a change"}, nil
+	}
+	return observation{}, nil
+}
+
+func hasBrokenStandby(cluster *cnpg.Cluster, members []corev1.Pod, now time.Time) bool {
+	missing := cluster.Status.MissingStandbys()
+	return slices.ContainsFunc(members, func(pod corev1.Pod) bool {
+		return slices.Contains(missing, pod.Name) && !cnpg.CopiesData(&pod) && isBroken(&pod, now)
+	})
+}
+
+// wasUnreadyLongBefore reports whether the Cluster had a lasting problem before it was changed, such as a standby whose
+// pod cannot be created.
+func wasUnreadyLongBefore(cluster *cnpg.Cluster, changed time.Time) bool {
+	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
+	return ready != nil && ready.Status == metav1.ConditionFalse && changed.Sub(ready.LastTransitionTime.Time) >= StalledAfter
+}
