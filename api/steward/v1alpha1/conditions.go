@@ -136,6 +136,8 @@ const (
 	EventSpecWarning = "SpecWarning"
 	// EventMigrated reports that a migration has succeeded.
 	EventMigrated = "Migrated"
+	// EventRestored reports that a database has been restored from a backup.
+	EventRestored = "Restored"
 	// EventRescheduled reports that the operator replaced a Pending pod that was waiting for the node of the volume.
 	EventRescheduled = "Rescheduled"
 	// EventAdopted reports that the Application has taken over an existing Deployment or Service.

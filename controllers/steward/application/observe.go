@@ -96,6 +96,7 @@ func observe(
 	if rep.IsSuspended(app) {
 		w.Stopped(v1alpha1.ReasonSuspended, report.SuspendedMessage(app))
 	}
+	database.Announce(w, app, snap)
 	migration.Announce(w, app, snap, choice)
 	for _, p := range parts(ctx, reader, app, snap, choice, facts, rep) {
 		message, err := p.state(app, rep)

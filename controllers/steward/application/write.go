@@ -204,9 +204,9 @@ func recordEvents(w *status.Writer, app *v1alpha1.Application, c child.Child, ch
 		withoutExpectedDrift(change, newSpec).RecordEvent(w)
 	case w.IsApplied() && slices.Contains(app.Status.Children, c.String()):
 		w.Warning(v1alpha1.EventDriftCorrected, "%s, which had been deleted", change.Message())
-	// A new Application, which has no Ready condition yet, gets no Event for each child. They are listed in
-	// status.children.
-	case ready != nil:
+	// A new Application, which has no Ready condition yet, gets an Event only for its database. The other children
+	// are listed in status.children.
+	case ready != nil, c.Kind == kinds.Cluster:
 		change.RecordEvent(w)
 	}
 }

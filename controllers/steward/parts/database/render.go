@@ -62,6 +62,7 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts)
 
 	cluster := child.Custom(app, service.Ref, metadata, desired)
 	cluster.Lifecycle = child.Retained
+	cluster.Cause = cause(app, snap, facts, desired)
 	cluster.Stop = child.StopIf(snap.StopsData(app), child.StopRequested)
 	cluster.Warnings = slices.Concat(
 		restoreWarnings(app, snap),

@@ -79,12 +79,16 @@ func PendingUpgrade(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	}
 	cluster := snap.Database
 	major := wantedMajor(app)
-	currentMajor := cmp.Or(cluster.Spec.Major(), cluster.Status.Data.MajorVersion)
-	if !cnpg.HasStarted(cluster) || currentMajor == 0 || major <= currentMajor {
+	if current := currentMajor(cluster); !cnpg.HasStarted(cluster) || current == 0 || major <= current {
 		return nil
 	}
 	image, catalog := imageForVersion(snap, &cluster.Spec, major)
 	return &Upgrade{Major: major, Image: cmp.Or(image, facts.Upgrade.CatalogImage), Catalog: catalog.Name}
+}
+
+// currentMajor returns the PostgreSQL major version of a Cluster, or 0 if it is not known yet.
+func currentMajor(cluster *cnpg.Cluster) int {
+	return cmp.Or(cluster.Spec.Major(), cluster.Status.Data.MajorVersion)
 }
 
 // wantedMajor returns the PostgreSQL major version in spec.database.version. It returns 0 if the field is not set.
