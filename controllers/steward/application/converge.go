@@ -148,8 +148,8 @@ func (p *pass) execute(ctx context.Context, choice *rollout.Choice, steps []deci
 }
 
 // followUp makes the writes that come after the steps. MonitorRetained needs status.retained, which the steps set.
-// GrowDisks needs the size of the applied Cluster, and Tighten and StopRuns need the results of the steps. No call in
-// this function uses the result of another, and all of them run even if one fails.
+// GrowDisks needs the size of the applied Cluster. Tighten, StopRuns and ReplaceOutdatedPods need the results of the
+// steps. No call in this function uses the result of another, and all of them run even if one fails.
 func (p *pass) followUp(ctx context.Context, choice *rollout.Choice, results child.Results) {
 	p.collect(monitoring.MonitorRetained(ctx, p.reader, p.w, p.applier, p.app, p.snap))
 	p.collect(database.GrowDisks(ctx, p.w, p.app, p.snap, &p.facts.Database))
@@ -157,6 +157,7 @@ func (p *pass) followUp(ctx context.Context, choice *rollout.Choice, results chi
 	p.collect(cutover.Advance(ctx, p.w, p.app, p.snap, &p.facts.Cutover))
 	p.collect(route.Tighten(ctx, p.w, p.app, p.snap, &p.facts.Route, results))
 	p.collect(process.StopRuns(ctx, p.w, p.snap, results))
+	p.collect(process.ReplaceOutdatedPods(ctx, p.reader, p.w, p.app, p.snap, choice, results))
 	p.collect(process.EndRuns(ctx, p.w, p.app, p.snap))
 	p.collect(volume.Reschedule(ctx, p.reader, p.w, p.app, p.snap))
 	p.collect(backup.DeleteRunWithoutPod(ctx, p.reader, p.w, p.app, p.snap))

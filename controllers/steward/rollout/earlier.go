@@ -269,6 +269,14 @@ func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Proc
 	return e
 }
 
+// HashedLiveUses returns the Secret and ConfigMap values that the pod template of an existing Deployment reads, in the
+// form from which its hash is computed.
+func HashedLiveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []spec.Use {
+	e := &spec.EarlierProcess{Uses: liveUses(app, snap, ref)}
+	e.Hashed = spec.ValuesOf(e.Uses)
+	return e.HashedUses()
+}
+
 // liveUses returns the Secret and ConfigMap values that the pod template of an existing Deployment or CronJob reads.
 func liveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []spec.Use {
 	return podUses(app, &snap.PodsOf(app, ref).Template().Spec, ref)

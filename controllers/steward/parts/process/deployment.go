@@ -62,6 +62,9 @@ func renderDeployment(
 	if size.replacing {
 		object.WithAnnotations(map[string]string{rollout.AnnotationReplacing: "true"})
 	}
+	if isStoppedWorker(app, snap, p) {
+		object.WithAnnotations(map[string]string{annotationWorkerStopped: "true"})
+	}
 	if setsReplicas(app, snap, choice, p, size) {
 		object.Spec.WithReplicas(appliedReplicas(existing, p, size))
 	}

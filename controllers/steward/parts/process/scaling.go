@@ -28,6 +28,10 @@ import (
 // no metrics at first.
 const metricsGracePeriod = 5 * time.Minute
 
+// annotationWorkerStopped marks the Deployment of a worker that has no pods because its entry in spec.workers sets
+// replicas to 0, as opposed to a suspension of the whole Application or a decision of an autoscaler.
+const annotationWorkerStopped = v1alpha1.Domain + "/worker-stopped"
+
 // Size holds the replica count and the update strategy of a Deployment.
 type Size struct {
 	// Replicas is the desired number of pods.
@@ -82,10 +86,20 @@ func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 		size.Replicas = min(size.Replicas, 1)
 		size.Recreate = size.Recreate || size.replacing
 	}
-	if app.Spec.Suspended {
+	if app.Spec.Suspended || isStoppedWorker(app, snap, p) {
 		size.Replicas = 0
 	}
 	return size
+}
+
+// isStoppedWorker reports whether a worker is stopped by its own replicas field. A worker may have been removed from
+// the spec while an earlier revision still has its Deployment. In that case, it remains stopped if it was before.
+func isStoppedWorker(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
+	if p.Workload != nil {
+		return !p.IsWorkload() && SizeInSpec(app, snap, p).Replicas == 0
+	}
+	deployment := snap.PodsOf(app, p.Ref).Deployment
+	return deployment != nil && deployment.Annotations[annotationWorkerStopped] != ""
 }
 
 // Recreates reports whether a Deployment terminates its old pods before it starts new ones.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"slices"
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -43,17 +45,26 @@ func WorkersStatus(
 		message, err := rep.Deployment(ctx, reader, app, snap, choice, v1alpha1.ConditionWorkersReady, ref)
 		switch problem, known := errors.AsType[*status.Error](err); {
 		case known && report.IsRequestedStop(problem.Reason):
-			message = "scaled to 0 replicas"
+			states = append(states, ref.Name+": scaled to 0 replicas")
 		case err != nil:
-			return "", report.PrefixProblem(ref.Name, err)
+			return "", report.PrefixProblem(describeRunningWorker(app, choice, ref), err)
+		default:
+			states = append(states, describeRunningWorker(app, choice, ref)+": "+message)
 		}
-		states = append(states, ref.Name+": "+message)
 	}
 	if len(states) > 0 && app.Spec.Suspended {
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "the workers are stopped because the Application is "+
 			"suspended")
 	}
 	return strings.Join(states, "; "), nil
+}
+
+// describeRunningWorker returns the name of a worker's Deployment, with an explanation if the spec no longer has it.
+func describeRunningWorker(app *v1alpha1.Application, choice *rollout.Choice, ref kinds.Ref) string {
+	if slices.ContainsFunc(spec.Processes(app), func(p spec.Process) bool { return p.Ref == ref }) {
+		return ref.Name
+	}
+	return fmt.Sprintf("%s (removed from the spec, but still runs as part of revision %d)", ref.Name, choice.Run.Number)
 }
 
 // JobsStatus computes the JobsReady condition. It returns a message if the scheduled jobs are healthy, and the problem
