@@ -13,6 +13,7 @@ backups         shared     backups                                         barma
 files           shared     backups,restic,gitea,valkey,traefik             barman-cli-cloud,busybox
 moves           shared     backups,restic                                  barman-cli-cloud,busybox
 drills          shared     backups                                         barman-cli-cloud,prometheus
+database-changes shared    -                                               -
 upgrade         shared     backups,postgresql-17                           barman-cli-cloud
 monitoring      shared     monitoring,traefik                              prometheus,prometheus-blackbox-exporter
 team-alerts     shared     -                                               prometheus

@@ -64,6 +64,12 @@ func TestRecipeForCopyingADatabase(t *testing.T) {
 		staging.executeAsService(nextMigration)
 	}
 
+	t.Log("the copy also works after the schema was reset and the operator has installed the extensions again")
+	staging.executeAsService("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
+	staging.execute(staging.superuser, "CREATE EXTENSION pg_stat_statements; CREATE EXTENSION pg_trgm")
+	w.as(teamMember, refresh)
+	w.Expect(w.contents("staging")).To(ContainSubstring("CREATE TABLE public.orders"))
+
 	t.Log("a read-only login works again after its grants are repeated")
 	w.Create(testenv.NewSecret(w.Tenant, "shop-reader", "password", "secret"))
 	staging.execute(staging.superuser, "CREATE ROLE reader LOGIN PASSWORD 'secret'")

@@ -32,7 +32,7 @@ func scenarios() []scenario {
 		migrations(), migrationAttempts(), reverts(), corrections(),
 		rollouts(), rollbacks(), processes(), runs(), otherOperators(), volumes(), losses(), sandboxes(),
 		copies(), dataChanges(), backupRequests(), failovers(), fullDisks(), lastWAL(), cutovers(),
-		incidents(), drills(), providers(), secrets(), mounts(), conflicts(), adoptions())
+		incidents(), drills(), providers(), secrets(), mounts(), heldReleases(), conflicts(), adoptions())
 }
 
 // everything is a terdut-server with all that the API describes. today is one as it is now, without service accounts.
