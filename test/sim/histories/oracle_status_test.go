@@ -84,6 +84,20 @@ func (o *oracle) checkProcess(name string) {
 	}
 }
 
+// checkValuesAtRest checks that the pods of a Ready Application have the values that a new pod would read from the
+// Secrets, unless the status names them.
+func (o *oracle) checkValuesAtRest() {
+	reported := o.condition("WorkloadReady").Message + o.condition("WorkersReady").Message
+	for _, p := range o.cluster.pods {
+		if p.set == nil || !p.runs() || p.terminates() || strings.Contains(reported, p.id.Name) {
+			continue
+		}
+		if current, missing := o.resolve(p.spec); missing == "" && !maps.Equal(p.env, current) {
+			o.breaks("5 Ready with an earlier value", "%s has not read the current values of its Secrets", p.id.Name)
+		}
+	}
+}
+
 // differences returns in what the pod of a process differs from the spec, or "". It compares a few fields of each sort.
 func (o *oracle) differences(name string, pod *corev1.PodSpec) string {
 	spec := &o.app().Spec
@@ -168,6 +182,7 @@ func (r *run) converge() {
 			r.oracle.checkRouteArrived()
 			r.oracle.checkProtectionArrived()
 			r.oracle.checkEditsAtRest()
+			r.oracle.checkValuesAtRest()
 			return
 		}
 		problem = r.condition("Stalled")

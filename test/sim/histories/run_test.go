@@ -72,7 +72,9 @@ func newRun() *run {
 	r.create(store)
 	r.create(object("v1", "ConfigMap", r.id("", teamConfig)))
 	r.create(object("v1", "ConfigMap", r.id("", fields.ConfigMap)))
-	r.create(object("v1", "PersistentVolumeClaim", r.id("", fields.Claim)))
+	claim := object("v1", "PersistentVolumeClaim", r.id("", fields.Claim))
+	claim.Object["spec"] = map[string]any{"resources": map[string]any{"requests": map[string]any{"storage": "1Gi"}}}
+	r.create(claim)
 	r.secrets = map[string]map[string]string{"late": credentials("late")}
 	r.writeSecret("own", credentials("own"))
 	r.writeSecret("other", credentials("other"))
