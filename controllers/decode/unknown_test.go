@@ -15,7 +15,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	terdut "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/config/crd"
 )
 
@@ -71,7 +71,7 @@ func TestUnknownFieldsInListsAndWatches(t *testing.T) {
 func TestBundledCRDsHaveNoUnknownField(t *testing.T) {
 	g := NewWithT(t)
 	scheme := runtime.NewScheme()
-	builder := runtime.NewSchemeBuilder(terdut.AddToScheme, steward.AddToScheme, tend.AddToScheme)
+	builder := runtime.NewSchemeBuilder(v1alpha1.AddToScheme, steward.AddToScheme, tend.AddToScheme)
 	g.Expect(builder.AddToScheme(scheme)).To(Succeed())
 	all, err := crd.All()
 	g.Expect(all, err).NotTo(BeEmpty())

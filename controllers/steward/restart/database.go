@@ -7,30 +7,23 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 // inspectDatabase looks for a restart of a CloudNativePG Cluster. It does not need to know which fields cause one,
 // because the Cluster's Ready condition is False from the first step of a rolling update to the last.
-func inspectDatabase(object client.Object, members []corev1.Pod, now time.Time) (observation, error) {
-	var cluster *cnpg.Cluster
-	if err := live.Decode(object, &cluster); err != nil {
-		return observation{}, err
-	}
+func inspectDatabase(cluster *cnpg.Cluster, members []corev1.Pod, changed, now time.Time) observation {
 	switch {
-	case hasBrokenStandby(cluster, members, now), wasUnreadyLongBefore(cluster, apply.LastApplied(object)):
-		return observation{isBlocked: true}, nil
+	case hasBrokenStandby(cluster, members, now), wasUnreadyLongBefore(cluster, changed):
+		return observation{isBlocked: true}
 	case !cnpg.IsComplete(cluster):
-		return observation{state: "is applying a change: " + status.Shorten(cluster.Status.Phase)}, nil
+		return observation{state: "is applying a change: " + status.Shorten(cluster.Status.Phase)}
 	case cnpg.NeedsRestart(cluster, members):
-		return observation{state: "still has to restart to apply a change"}, nil
+		return observation{state: "still has to restart to apply a change"}
 	}
-	return observation{}, nil
+	return observation{}
 }
 
 func hasBrokenStandby(cluster *cnpg.Cluster, members []corev1.Pod, now time.Time) bool {

@@ -23,7 +23,8 @@ var _ = Describe("A database that changes", Label("database-changes"), func() {
 	)
 	start := func(ctx context.Context, namespace, database string) application {
 		shop := application{namespace, "shop"}
-		newNamespaceOfAlice(ctx, namespace)
+		newNamespace(ctx, namespace)
+		cluster.Kubectl(ctx, "create rolebinding team --clusterrole=edit --user=alice -n", namespace)
 		cluster.Apply(ctx, namespace, fmt.Sprintf(create, database))
 		addConsoleWorkload(ctx, shop)
 		DeferCleanup(func(ctx SpecContext) { shop.patch(ctx, `{"suspended": true}`) })

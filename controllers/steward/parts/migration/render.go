@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restart"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -26,6 +27,9 @@ import (
 // recheckInterval is how often the operator checks whether a previous migration has finished. It has to poll, because
 // pods and Jobs that were restored from a backup are not watched.
 const recheckInterval = 15 * time.Second
+
+// restartPollInterval is how often the operator checks on a restart, whose pods it does not watch.
+const restartPollInterval = 10 * time.Second
 
 // Render returns the migration Job. It returns nil if the spec has no migration, during a rollback, and once a result
 // that allows the release to continue has been recorded.
@@ -134,6 +138,24 @@ func KeepsJob(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Ch
 		return attempt.Is(snap.LastMigration().ID) || attempt.Is(rollout.MigrationID(app, snap))
 	}
 	return attempt.Failed() && attempt.Is(rollout.MigrationID(app, snap)) && !choice.Migrated(app, snap)
+}
+
+// awaitRestart returns a problem if the migration must wait for a restart, and nil otherwise. The Job is not created in
+// the meantime, so the wait does not count towards its timeout.
+func awaitRestart(snap *live.Snapshot, pending *restart.Pending) *status.Error {
+	if pending == nil {
+		return nil
+	}
+	block := pending.Service.Block
+	problem := spec.Progressing("the %s to restart before the migration: %s", block, pending.State)
+	if snap.Now.Sub(pending.LastProgress) >= restart.StalledAfter {
+		problem = status.Stalled("", v1alpha1.ReasonNotReady,
+			"the migration cannot start, because the restart of the %s has made no progress for %.0f minutes: %s. "+
+				"Fix what blocks the restart, or revert the change to spec.%[1]s",
+			block, restart.StalledAfter.Minutes(), pending.State)
+	}
+	problem.After = cmp.Or(pending.RecheckAfter, restartPollInterval)
+	return problem
 }
 
 // awaitData returns a problem if the migration must wait for a database, cache, queue or volume, and nil otherwise. A

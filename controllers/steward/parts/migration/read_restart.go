@@ -1,7 +1,6 @@
 package migration
 
 import (
-	"cmp"
 	"context"
 	"time"
 
@@ -10,15 +9,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restart"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// restartPollInterval is how often the operator checks on a restart, whose pods it does not watch.
-const restartPollInterval = 10 * time.Second
 
 // Facts holds the cluster state that only the migration needs.
 type Facts struct {
@@ -74,22 +69,4 @@ func waitingSince(app *v1alpha1.Application, snap *live.Snapshot) time.Time {
 		return snap.Now
 	}
 	return condition.LastTransitionTime.Time
-}
-
-// awaitRestart returns a problem if the migration must wait for a restart, and nil otherwise. The Job is not created in
-// the meantime, so the wait does not count towards its timeout.
-func awaitRestart(snap *live.Snapshot, pending *restart.Pending) *status.Error {
-	if pending == nil {
-		return nil
-	}
-	block := pending.Service.Block
-	problem := spec.Progressing("the %s to restart before the migration: %s", block, pending.State)
-	if snap.Now.Sub(pending.LastProgress) >= restart.StalledAfter {
-		problem = status.Stalled("", v1alpha1.ReasonNotReady,
-			"the migration cannot start, because the restart of the %s has made no progress for %.0f minutes: %s. "+
-				"Fix what blocks the restart, or revert the change to spec.%[1]s",
-			block, restart.StalledAfter.Minutes(), pending.State)
-	}
-	problem.After = cmp.Or(pending.RecheckAfter, restartPollInterval)
-	return problem
 }

@@ -1,9 +1,3 @@
-// Package restart determines whether a database, cache or queue still has to restart because the operator has changed
-// it. The status conditions of an Application cannot tell: they stay True before the restart begins, and while other
-// instances keep the service available.
-//
-// A migration waits for such a restart, because it would lose its connection. So does the kubectl plugin when it waits
-// for a change.
 package restart
 
 import (
@@ -97,7 +91,11 @@ type observation struct {
 func inspect(object client.Object, service spec.DataService, members []corev1.Pod, now time.Time) (observation, error) {
 	switch service.Kind {
 	case kinds.Cluster:
-		return inspectDatabase(object, members, now)
+		var cluster *cnpg.Cluster
+		if err := live.Decode(object, &cluster); err != nil {
+			return observation{}, err
+		}
+		return inspectDatabase(cluster, members, apply.LastApplied(object), now), nil
 	case kinds.RabbitmqCluster:
 		var queue *live.Queue
 		if err := live.Decode(object, &queue); err != nil {
