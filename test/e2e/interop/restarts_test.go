@@ -43,7 +43,7 @@ var _ = Describe("A database that changes", Label("database-changes"), func() {
 				cluster.Progressf("      %s: released in %s", change, time.Since(began).Round(time.Second))
 
 				Expect(cluster.Kubectl(ctx, "get pods -o name -l platform.steward.sh/application=shop.migration -n", namespace)).
-					To(MatchRegexp(`^\S+$`), "the migration has run once")
+					To(MatchRegexp(`^\S+\n?$`), "the migration has run once")
 				Expect(cluster.Kubectl(ctx, "get clusters.postgresql.cnpg.io shop-db -o jsonpath={.status.phase} -n", namespace)).
 					To(Equal("Cluster in healthy state"))
 				Expect(shop.sql(ctx, fmt.Sprintf("SELECT started = pg_postmaster_start_time() AND started > '%s' FROM release_%d",

@@ -3,9 +3,11 @@
 package damage_test
 
 import (
+	"crypto/rand"
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -29,7 +31,11 @@ func (w *world) setLaterField(o client.Object, field string) *unstructured.Unstr
 		stored = w.set(o, field, "a")
 		return w.get(stored, field)
 	}).Should(Equal("a"))
-	w.Eventually(w.get).WithArguments(stored, "status.conditions").Should(ContainElement(And(
+	// The operator's watch uses the old CRD for a few more seconds, so change the resource until it sees the field.
+	w.Eventually(func() (any, error) {
+		w.Annotate(stored, "example.com/changed", rand.Text())
+		return w.get(stored, "status.conditions")
+	}).WithPolling(time.Second).Should(ContainElement(And(
 		HaveKeyWithValue("type", "Stalled"),
 		HaveKeyWithValue("message", ContainSubstring("does not know "+field+". ")))))
 	return stored
