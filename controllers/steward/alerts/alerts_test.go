@@ -188,8 +188,31 @@ func TestAlertsFollowTheTier(t *testing.T) {
 }
 
 func TestBackupAgeFollowsTheSchedule(t *testing.T) {
-	for schedule, hours := range map[string]int{"0 3 * * *": 26, "0 */6 * * *": 26, "0 3 * * 0": 8 * 24, "0 3 1 * *": 32 * 24, "0 3 ? * *": 26, "0 0 1 1 *": 367 * 24} {
-		NewWithT(t).Expect(backupHours(schedule)).To(Equal(hours), schedule)
+	for schedule, hours := range map[string]int{
+		"0 3 * * *":      26,
+		"0 */6 * * *":    26,
+		"0 3 ? * *":      26,
+		"0 3 * * 1-7":    26,
+		"0 3 1-31 * *":   26,
+		"0 2 */2 * *":    3 * 24,
+		"0 2 * * 1-6":    3 * 24,
+		"0 * * * 1-5":    49 + 24,
+		"0,30 2 * * SUN": 8 * 24,
+		"0 3 * * 0":      8 * 24,
+		"0 3 * * 7":      8 * 24,
+		"0 3 1 * 1":      8 * 24,
+		"0 2 1,15 * *":   18 * 24,
+		"0 3 1 * *":      32 * 24,
+		"0 0 31 * *":     62 * 24,
+		"0 0 1 */3 *":    93 * 24,
+		"0 0 1 1 *":      367 * 24,
+		"0 0 29 2 *":     (4*365 + 2) * 24,
+		"0 0 30 2 *":     367 * 24, // never runs
+		"0 22-6 * * *":   26,       // is not valid
+	} {
+		t.Run(schedule, func(t *testing.T) {
+			NewWithT(t).Expect(backupHours(schedule)).To(Equal(hours))
+		})
 	}
 }
 

@@ -2,7 +2,6 @@ package alerts
 
 import (
 	"fmt"
-	"strings"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
@@ -123,21 +122,4 @@ func backupAlerts(app *v1alpha1.Application, schedule string) []rule {
 		description: "List the backups with kubectl -n $namespace get backups.postgresql.cnpg.io, and describe any that failed. " +
 			"Then take a backup with kubectl terdut backup -n $namespace $app.",
 	}}
-}
-
-// backupHours returns the age in hours at which the last backup counts as too old. This is the time between two backups
-// of a five-field cron schedule, plus a margin for taking the backup.
-func backupHours(schedule string) int {
-	var minute, hour, day, month, weekday string
-	// The error is ignored, because the API server has already validated the schedule.
-	_, _ = fmt.Sscan(strings.ReplaceAll(schedule, "?", "*"), &minute, &hour, &day, &month, &weekday)
-	switch {
-	case month != "*":
-		return 367 * 24
-	case weekday != "*":
-		return 8 * 24
-	case day != "*":
-		return 32 * 24
-	}
-	return 26
 }
