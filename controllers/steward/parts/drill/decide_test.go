@@ -270,3 +270,28 @@ func TestRefused(t *testing.T) {
 		w.after(podTimeout)
 	}
 }
+
+func TestRejectionAfterLongRestore(t *testing.T) {
+	g := NewWithT(t)
+	w := newWorld()
+	restoring(w)
+	w.newest().Done = true
+	rejectCheck := func() string {
+		g.Expect(decide(w.app, w.Facts).Create).To(HaveValue(Equal(checkJob(w.app))))
+		decision := afterRejection(w.app, w.Facts, status.Waiting("", "QuotaExceeded", "exceeded quota: jobs"))
+		summary, message := describe(&decision)
+		return summary + ": " + message
+	}
+
+	w.after(time.Hour)
+	g.Expect(rejectCheck()).To(And(HavePrefix("Progressing, runs: "), ContainSubstring("exceeded quota: jobs")))
+
+	// At the drill's timeout, the result names the rejection instead of advising a longer timeout.
+	w.after(time.Hour)
+	g.Expect(rejectCheck()).To(And(HavePrefix("DrillFailed: "), ContainSubstring("exceeded quota: jobs")))
+
+	// If the Job is accepted that late, the timeout still ends the drill.
+	w.step()
+	w.step()
+	g.Expect(w.app.Status.Drill.Last.Message).To(ContainSubstring("did not finish within 2h"))
+}

@@ -51,11 +51,18 @@ func (m *machine) advance(leftover *kinds.Ref) {
 	default:
 		m.checkCopy()
 	}
-	if m.Status.Running != nil && m.Now.Sub(run.StartTime.Time) >= m.settings.Timeout {
+	// Attempt to create the check Job even after the timeout. If the Job keeps being rejected, afterRejection then ends
+	// the drill with that cause.
+	createsCheck := m.Create != nil && *m.Create == checkJob(m.app)
+	if m.Status.Running != nil && m.isOverdue() && !createsCheck {
 		m.Create = nil
 		m.fail(v1alpha1.ReasonDrillFailed, "it did not finish within %s (%s). If the database needs more time, raise "+
 			"spec.database.backup.drill.timeout", m.settings.Timeout, m.progress)
 	}
+}
+
+func (m *machine) isOverdue() bool {
+	return m.Now.Sub(m.Status.Running.StartTime.Time) >= m.settings.Timeout
 }
 
 // await returns the Job or Cluster that the current stage of the drill needs, and uses the doing parameter as the
@@ -208,13 +215,15 @@ func (m *machine) explain(result string) string {
 }
 
 // afterRejection returns the Decision to use after the API server has rejected the creation of a drill object. A quota
-// may be exhausted only briefly, so the drill keeps retrying. It fails once no object or pod has been created for
-// podTimeout.
+// may be exhausted only briefly, so the drill keeps retrying. Until the temporary Cluster exists, the drill fails once
+// no object or pod has been created for podTimeout. After that, only the drill's own timeout applies, because failing
+// would discard the restored database.
 func afterRejection(app *v1alpha1.Application, facts Facts, rejection *status.Error) Decision {
 	m := newMachine(app, facts)
 	m.Busy = true
 	m.progress = "a restore drill is waiting because " + rejection.Message
-	if m.Now.Sub(m.lastCreation()) >= podTimeout {
+	cannotStart := m.find(copyRef(app)) == nil && m.Now.Sub(m.lastCreation()) >= podTimeout
+	if cannotStart || m.isOverdue() {
 		m.fail(v1alpha1.ReasonDrillFailed, "%s", rejection.Message)
 	}
 	return m.Decision
