@@ -37,7 +37,7 @@ func LeaveLostNode(own []corev1.Toleration) (tolerations []*corev1ac.TolerationA
 //
 //   - Its Ready condition is False without a reason, while ContainersReady is still True. This shows that the control
 //     plane, and not the kubelet, marked the pod as not ready.
-//   - It is being evicted because of a node taint, and is not ready.
+//   - It is being evicted because of a node taint, and was not ready before the eviction began.
 func isOnLostNode(pod *corev1.Pod) bool {
 	if pod.Spec.NodeName == "" || HasEnded(pod) {
 		return false
@@ -48,10 +48,12 @@ func isOnLostNode(pod *corev1.Pod) bool {
 		return true
 	}
 	// The control plane does not update a pod that was already unready when its node was lost. For such a pod, the loss
-	// only becomes visible when the pod is evicted.
+	// only becomes visible when the pod is evicted. A pod that becomes unready after its eviction is merely shutting
+	// down, and the update shows that its kubelet is running.
 	disruption := Condition(pod, corev1.DisruptionTarget)
 	evicted := disruption.Status == corev1.ConditionTrue && disruption.Reason == "DeletionByTaintManager"
-	return evicted && ready.Status != corev1.ConditionTrue
+	wasUnready := ready.Status != corev1.ConditionTrue && ready.LastTransitionTime.Before(&disruption.LastTransitionTime)
+	return evicted && wasUnready
 }
 
 func lostNode(name string) *problem {

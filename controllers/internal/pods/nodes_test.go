@@ -11,9 +11,14 @@ import (
 func TestLostNode(t *testing.T) {
 	const (
 		marked  = "{type: Ready, status: 'False'}, {type: ContainersReady, status: 'True'}"
-		tainted = "{type: DisruptionTarget, status: 'True', reason: DeletionByTaintManager}"
-		unready = "{type: Ready, status: 'False', reason: ContainersNotReady}, {type: ContainersReady, status: 'False'}"
+		tainted = "{type: DisruptionTarget, status: 'True', reason: DeletionByTaintManager, " +
+			"lastTransitionTime: '2026-12-20T14:05:00Z'}"
 	)
+	unreadySince := func(clock string) string {
+		return "{type: Ready, status: 'False', reason: ContainersNotReady, lastTransitionTime: '2026-12-20T" + clock +
+			"Z'}, {type: ContainersReady, status: 'False'}"
+	}
+	unready := unreadySince("14:00:00")
 	for name, c := range map[string]struct {
 		status      string
 		terminating bool
@@ -22,6 +27,8 @@ func TestLostNode(t *testing.T) {
 		"marked as not ready":         {"conditions: [" + marked + "]", false, true},
 		"evicted, and does not end":   {"conditions: [" + marked + ", " + tainted + "]", true, true},
 		"was not ready, then evicted": {"conditions: [" + unready + ", " + tainted + "]", true, true},
+		"evicted, then shuts down":    {"conditions: [" + unreadySince("14:05:10") + ", " + tainted + "]", true, false},
+		"evicted, and stops at once":  {"conditions: [" + unreadySince("14:05:00") + ", " + tainted + "]", true, false},
 		"not ready by itself":         {"conditions: [" + unready + "]", false, false},
 		"waits for a readiness gate": {"conditions: [{type: Ready, status: 'False', reason: ReadinessGatesNotReady}, {type: " +
 			"ContainersReady, status: 'True'}]", false, false},
