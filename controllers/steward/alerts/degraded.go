@@ -92,17 +92,17 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	const hasEnded = `kube_pod_status_phase{namespace="$namespace",phase=~"Succeeded|Failed"} == 1`
 	var deployments, pods []string
 	if parts.Workload {
-		deployments = append(deployments, "$app")
+		deployments = append(deployments, app.Name)
 	}
 	for _, worker := range parts.Workers {
-		deployments = append(deployments, "$app-"+worker)
+		deployments = append(deployments, app.Name+"-"+worker)
 	}
 	if parts.Cache {
-		deployments = append(deployments, "$cache")
+		deployments = append(deployments, v1alpha1.CacheName(app.Name))
 		pods = append(pods, "rfr-$cache-[0-9]")
 	}
-	if len(deployments) > 0 {
-		pods = append(pods, "("+strings.Join(deployments, "|")+")-[a-z0-9]+-[a-z0-9]{5}")
+	for _, deployment := range deployments {
+		pods = append(pods, podsOf(deployment))
 	}
 	if parts.Database {
 		pods = append(pods, "$db-[0-9]+")
@@ -112,7 +112,7 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	}
 	// The migration needs no pattern of its own, because the names of its pods match the workload's pattern.
 	for _, job := range parts.Jobs {
-		pods = append(pods, "$app-"+job+"-[0-9]+-[a-z0-9]{5}")
+		pods = append(pods, podsOfCronJob(app.Name+"-"+job))
 	}
 	if len(pods) == 0 {
 		return nil

@@ -52,12 +52,22 @@ func (d Deployment) alerts(app *v1alpha1.Application) (rules []rule) {
 	return rules
 }
 
-// podsOf returns a regular expression that matches the names of a Deployment's pods. It allows for long names, which
-// Kubernetes truncates before it appends the random suffix.
+// longestPrefix is the length to which Kubernetes truncates the name of a pod before it appends the random suffix.
+const longestPrefix = 58
+
+// podsOf returns a regular expression that matches the names of a Deployment's pods. It allows for truncated names.
 func podsOf(deployment string) string {
-	const longestPrefix = 58
 	if len(deployment+"-0123456789-") <= longestPrefix {
 		return deployment + "-[a-z0-9]+-[a-z0-9]{5}"
 	}
 	return fmt.Sprintf("%.*s[-a-z0-9]+", longestPrefix, deployment)
+}
+
+// podsOfCronJob is like podsOf, for a CronJob. The name of a CronJob has at most 52 characters, so truncation affects
+// only the scheduled time that follows it.
+func podsOfCronJob(cronJob string) string {
+	if len(cronJob+"-29984940-") <= longestPrefix {
+		return cronJob + "-[0-9]+-[a-z0-9]{5}"
+	}
+	return cronJob + "-[0-9]+[a-z0-9]{5}"
 }

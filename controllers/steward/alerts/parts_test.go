@@ -23,6 +23,13 @@ func TestParts(t *testing.T) {
 	failover, suspended := For(other, nil, Parts{Cache: true}), other.DeepCopy()
 	suspended.Spec.Suspended = true
 	worker, job := rules(Parts{Workers: []string{"mail"}}), rules(Parts{Jobs: []string{"tidy"}})
+	long := payments()
+	long.Name = "customer-notifications-service"
+	longNames := For(long, nil, Parts{Workers: []string{"email-digest-sender"}, Jobs: []string{"email-digest-cleanup"}})
+	lostPod := func(name string) string {
+		return fmt.Sprintf(`kube_pod_info{pod=%q,node="a"} 1x15; `, name) +
+			`kube_node_status_condition{node="a",condition="Ready",status="true"} 0x15`
+	}
 	ready := func(deployment, values, wanted string) string {
 		return fmt.Sprintf(`kube_deployment_status_replicas_ready{deployment=%q} %s; kube_deployment_spec_replicas{deployment=%[1]q} %[3]s`, deployment, values, wanted)
 	}
@@ -30,11 +37,9 @@ func TestParts(t *testing.T) {
 		return fmt.Sprintf(`kubelet_volume_stats_available_bytes{persistentvolumeclaim=%q} %sx15; kubelet_volume_stats_capacity_bytes{persistentvolumeclaim=%[1]q} 100x15`, claim, percent)
 	}
 	const (
-		flapping  = "1 0 0 0 1 0 0 0 1 0 0 0 1 0 0 0"
-		failedRun = `kube_job_status_start_time{job_name="payments-tidy-1"} 100x15; kube_job_failed{job_name="payments-tidy-1",condition="true"} 1x15`
-		success   = `; kube_cronjob_status_last_successful_time{cronjob="payments-tidy"} `
-		lostRun   = `kube_pod_info{pod="payments-tidy-1-abcde",node="a"} 1x15; ` +
-			`kube_node_status_condition{node="a",condition="Ready",status="true"} 0x15`
+		flapping   = "1 0 0 0 1 0 0 0 1 0 0 0 1 0 0 0"
+		failedRun  = `kube_job_status_start_time{job_name="payments-tidy-1"} 100x15; kube_job_failed{job_name="payments-tidy-1",condition="true"} 1x15`
+		success    = `; kube_cronjob_status_last_successful_time{cronjob="payments-tidy"} `
 		twoOfThree = `kube_statefulset_status_replicas_ready{statefulset="rfr-payments-cache"} 2x15; ` +
 			`kube_statefulset_replicas{statefulset="rfr-payments-cache"} 3x15`
 		slice       = `kube_endpointslice_info{endpointslice="payments-cache-abcde"} 1x15`
@@ -73,7 +78,10 @@ func TestParts(t *testing.T) {
 		"a failover is suspended":            {For(suspended, nil, Parts{Cache: true}), slice, ""},
 		"the failed migration has no Job":    {rules(Parts{Migration: true, MigrationFailed: true}), `up{job="a"} 1x15`, "MigrationFailed"},
 		"a job cannot start":                 {rules(Parts{JobsNotStarted: []string{"tidy"}}), `up{job="a"} 1x15`, "JobNotStarted"},
-		"a run is on a lost node":            {job, lostRun, "NodeLost"},
+		"a run is on a lost node":            {job, lostPod("payments-tidy-1-abcde"), "NodeLost"},
+		"a truncated worker pod is lost":     {longNames, lostPod(long.Name + "-email-digest-sender-7d9c6b5x7k2p"), "NodeLost"},
+		"a truncated job pod is lost":        {longNames, lostPod(long.Name + "-email-digest-cleanup-299849x7k2p"), "NodeLost"},
+		"another service's pod is lost":      {longNames, lostPod(long.Name + "-v2-7d9c6b5f48-x7k2p"), ""},
 		"a worker lacks a pod":               {worker, ready("payments-mail", "1x15", "2x15"), "PodsDegraded"},
 		"a failover lacks a server":          {For(other, nil, Parts{Cache: true}), twoOfThree, "CacheDegraded"},
 		"data and store are lost":            {rules(Parts{DataLost: true, BackupStoreLost: true}), `up{job="a"} 1x15`, "DataLost BackupStoreLost"},

@@ -269,7 +269,7 @@ spec:
           platform team to power it off, and then to delete the Node or run kubectl
           taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: node {{ $labels.node }}, which runs pods of shop, is not responding
-      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"(shop)-[a-z0-9]+-[a-z0-9]{5}"}
+      expr: count by (node) (kube_pod_info{namespace="prod",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0 unless on (pod) kube_pod_status_phase{namespace="prod",phase=~"Succeeded|Failed"}
         == 1)
