@@ -60,6 +60,27 @@ func TestManifestGovernsTheCopy(t *testing.T) {
 	}
 }
 
+func TestProductionCopyListsMissingPatches(t *testing.T) {
+	r := newRestorable(t)
+	patch := func(object, spec string) {
+		r.succeed("kubectl patch -n " + r.Tenant + " " + object + " --type=merge -p 'spec: " + spec + "'")
+	}
+	restore := func() string {
+		return r.succeed("kubectl terdut " + restoreCommand + " --production --timeout 1m shop -n " + r.Tenant + " 2>&1")
+	}
+	const settings = `{postgresql: {parameters: {pgaudit.log: "ddl, write", shared_buffers: 200MB}}}`
+	patch("clusters.postgresql.cnpg.io/shop-db", settings)
+	// The patches must still be recognized after the operator has updated the Cluster.
+	patch("sapp/shop", "{database: {maxConnections: 120}}")
+	settle(r.Install, r.app, "Ready")
+
+	listed := regexp.MustCompile(`(?m)^  spec\..*$`)
+	r.Expect(listed.FindAllString(restore(), -1)).To(HaveExactElements(
+		"  spec.postgresql.parameters.pgaudit.log", "  spec.postgresql.parameters.shared_buffers"))
+	patch("clusters.postgresql.cnpg.io/"+restoredCopy+"-db", settings)
+	r.Expect(restore()).To(And(ContainSubstring("is ready for production"), Not(ContainSubstring("patch"))))
+}
+
 func TestManifestOfACopyEndsNoPause(t *testing.T) {
 	r := newRestorable(t)
 	command := "kubectl terdut " + restoreCommand + " shop -n " + r.Tenant

@@ -41,6 +41,9 @@ type Plan struct {
 	// users lists the names of the Applications that use the current database, and would have to be cut over to the
 	// copy.
 	users []string
+	// patchWarning lists the patches of the original's Cluster that a copy for production lacks. It is set once the
+	// copy is ready, and is empty if there are none.
+	patchWarning string
 }
 
 // newPlan returns the plan for restoring the given source database. It returns an error if the options are invalid or

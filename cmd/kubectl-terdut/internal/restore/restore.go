@@ -69,7 +69,7 @@ func (r Restorer) Run(ctx context.Context) (*steward.Application, error) {
 	}
 	steps := []func(context.Context) error{r.create, r.handOver, r.retryIfFailed, r.awaitReady, r.checkRestored}
 	if r.Production {
-		steps = append(steps, r.applySettings, r.handOver, r.awaitReady, r.awaitProtection, r.removeRestore)
+		steps = append(steps, r.applySettings, r.handOver, r.awaitReady, r.awaitProtection, r.removeRestore, r.comparePatches)
 	}
 	for _, step := range steps {
 		if err := step(ctx); err != nil {

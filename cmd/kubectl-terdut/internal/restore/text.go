@@ -75,8 +75,12 @@ func (p *Plan) NextSteps() string {
 	theCopy := fmt.Sprintf("-n %s %s", p.Copy.Namespace, p.Copy.Name)
 	laterRows := fmt.Sprintf("Rows and changes after %s are not in the copy.", p.moment)
 	if p.Production {
+		ready := p.Copy.Name + " is ready for production. Store its manifest together with your other manifests."
+		if p.patchWarning != "" {
+			ready += "\n" + p.patchWarning
+		}
 		return strings.Join([]string{
-			p.Copy.Name + " is ready for production. Store its manifest together with your other manifests.",
+			ready,
 			laterRows + " They remain in the old database. To fetch them, see " + guide + "#fetch-the-later-rows",
 			"Before the cutover, advance the sequences in the copy. Otherwise the IDs of those later rows will be " +
 				"used again.",
