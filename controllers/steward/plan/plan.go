@@ -3,6 +3,7 @@ package plan
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -91,7 +92,7 @@ func (c comparison) rendered(ctx context.Context, res *child.Result) (preview.Ch
 	change.Action = cmp.Or(c.lifecycleAction(old, res), change.Action)
 	change.AfterMigration = c.after.held.Has(res.Ref) && (waitsForMigration(&change) || c.startsLate(res.Ref, &change))
 	change.Notes = append(change.Notes, c.consequences(res.Ref, &change)...)
-	risks := append(c.risks(res.Ref, &change), c.claimRisks(ctx, res.Ref)...)
+	risks := slices.Concat(c.risks(res.Ref, &change), c.claimRisks(ctx, res.Ref), c.shrinkHints(res.Ref))
 	problem := res.Err
 	switch {
 	// The operator stops or deletes a child even if a problem prevents it from being applied.
