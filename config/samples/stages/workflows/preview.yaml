@@ -1,4 +1,5 @@
 # Deploys each pull request from a branch of this repository, and deletes it with its data and keys when it closes.
+# It skips the pull requests of Dependabot, whose runs do not receive the secrets.
 # GitHub starts no run for a pull request with a merge conflict. After closing it, run the last two commands yourself.
 name: preview
 
@@ -19,7 +20,9 @@ env:
 
 jobs:
   deploy:
-    if: github.event.action != 'closed' && github.event.pull_request.head.repo.full_name == github.repository
+    if: >-
+      github.event.action != 'closed' && github.event.pull_request.head.repo.full_name == github.repository &&
+      github.event.pull_request.user.login != 'dependabot[bot]'
     runs-on: ubuntu-24.04
     environment: preview
     steps:
@@ -40,7 +43,9 @@ jobs:
           fi
 
   delete:
-    if: github.event.action == 'closed' && github.event.pull_request.head.repo.full_name == github.repository
+    if: >-
+      github.event.action == 'closed' && github.event.pull_request.head.repo.full_name == github.repository &&
+      github.event.pull_request.user.login != 'dependabot[bot]'
     runs-on: ubuntu-24.04
     environment: preview
     steps:
