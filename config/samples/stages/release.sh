@@ -5,11 +5,14 @@
 # in production/promoted, so that later changes to the base do not reach it.
 #
 #   --keep-manifests  change only the image, and keep the manifests that were last promoted
+#   --rollback        confirm that the commit is older than the one in production
+#   --hotfix          confirm that staging has never run the commit; implies --keep-manifests
 #   --strict          accept a warning, such as a switch of databases or the removal of a data service
 set -eu
 
 shared='base kustomize' # the directories that a promotion copies
-usage='usage: release.sh STAGE TAG [--keep-manifests] [--strict]'
+image='\|name: registry.example.com/shop$|,/newTag:/' # a sed range that leaves the tags of other images alone
+usage='usage: release.sh STAGE TAG [--keep-manifests] [--rollback] [--hotfix] [--strict]'
 
 fail() {
   printf '%s\n' "$@" >&2
@@ -21,7 +24,7 @@ reject() {
   [ "$promote" = yes ] || fail "$1" "Nothing was committed or applied."
   fail "$1" "Nothing was committed or applied." \
     "To roll back only the image, with the manifests that $stage has now, run:" \
-    "  $0 $stage $tag --keep-manifests" \
+    "  $0 $stage $tag${rollback:+ --rollback} --keep-manifests" \
     "The workflow promote has the same option."
 }
 
@@ -36,12 +39,25 @@ data_services() {
     /^  (database|cache|queue|volume):/ { sub(":", "", $1); print "the " $1 " of " name }'
 }
 
+# Requires a confirmation for a tag that was never released, or that is older than the tag in production.
+check_tag() {
+  [ "$(git rev-parse --is-shallow-repository)" = false ] || git fetch --quiet --unshallow origin
+  if [ -z "$(git log -1 --format=%h -S"newTag: \"$tag\"" -- staging/kustomization.yaml "$file")" ]; then
+    [ -n "$hotfix" ] ||
+      fail "$tag was never released to staging: pull, and use a tag from 'git log --oneline --grep=staging'" \
+        "If it is a hotfix, add --hotfix."
+    [ "$(git rev-parse --quiet --verify "$tag^{commit}")" = "$tag" ] ||
+      fail "$tag is not the full hash of a commit: check the tag, and push and fetch the hotfix's branch"
+  fi
+  current=$(sed -n "$image s/.*newTag: \"\([^\"]*\)\".*/\1/p" "$file")
+  if [ -z "$rollback" ] && [ "$tag" != "$current" ] && git merge-base --is-ancestor "$tag" "$current" 2>/dev/null; then
+    fail "$tag is older than $current, which is in $stage. If you intend to go back, add --rollback."
+  fi
+}
+
 # Replaces the promoted manifests with those of the tag's commit.
 promote_manifests() {
-  [ "$(git rev-parse --is-shallow-repository)" = false ] || git fetch --quiet --unshallow origin
-  [ -n "$(git log -1 --format=%h -S"newTag: \"$tag\"" -- staging/kustomization.yaml)" ] ||
-    fail "$tag was never released to staging: pull, and use a tag from 'git log --oneline --grep=staging'"
-
+  git cat-file -e "$tag^{commit}" 2>/dev/null || reject "The commit $tag is not in this clone. Its branch may be gone."
   before=$(data_services)
   git rm -r --quiet --ignore-unmatch "$stage/promoted"
   for directory in $shared; do
@@ -58,9 +74,7 @@ promote_manifests() {
 }
 
 set_image() {
-  file=$stage/kustomization.yaml
-  # The range leaves the tags of other images alone.
-  edited=$(sed "\|name: registry.example.com/shop\$|,/newTag:/ s/newTag: [^ ]*/newTag: \"$tag\"/" "$file")
+  edited=$(sed "$image s/newTag: [^ ]*/newTag: \"$tag\"/" "$file")
   printf '%s\n' "$edited" >"$file"
   grep -qF "newTag: \"$tag\"" "$file" ||
     fail "$file needs the line 'name: registry.example.com/shop', followed by a line with newTag"
@@ -103,19 +117,22 @@ case $tag in
 "" | [.-]* | *[!A-Za-z0-9_.-]*) fail "'$tag' is not an image tag" "$usage" ;;
 esac
 cd "$(dirname "$0")"
-[ -f "$stage/kustomization.yaml" ] || fail "'$stage' is not a stage" "$usage"
+file=$stage/kustomization.yaml
+[ -f "$file" ] || fail "'$stage' is not a stage" "$usage"
 
-promote=no
-if grep -q promoted/base "$stage/kustomization.yaml"; then
-  promote=yes
+pinned=no
+if grep -q promoted/base "$file"; then
+  pinned=yes
 elif [ "$stage" = production ]; then
   fail "production/kustomization.yaml must list promoted/base: first pin the manifests that production runs now"
 fi
 
-strict=--strict=all
+promote=$pinned strict=--strict=all rollback='' hotfix=''
 for option; do
   case $option in
   --keep-manifests) promote=no ;;
+  --rollback) rollback=yes ;;
+  --hotfix) hotfix=yes promote=no ;;
   --strict | --strict=all) strict=$option ;;
   *) fail "$usage" ;;
   esac
@@ -127,6 +144,7 @@ fi
 trap 'git restore --staged --worktree -- "$stage"' EXIT # undoes the edits unless they were committed
 trap 'exit 1' INT TERM
 
+[ "$pinned" = no ] || check_tag
 [ "$promote" = no ] || promote_manifests
 set_image
 check_plan

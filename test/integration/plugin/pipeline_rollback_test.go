@@ -72,6 +72,12 @@ func TestPipelineRollback(t *testing.T) {
 	bad := p.staged("sed -i s/=info/=warning/ deploy/base/kustomization.yaml")
 	p.Expect(p.promote(bad)).To(Succeed())
 
+	t.Log("an older commit needs a confirmation, even if only its image is released")
+	head := p.head()
+	p.Expect(p.promote(good)).To(MatchError(ContainSubstring("add --rollback")))
+	p.Expect(p.promote(good, "keep-manifests")).To(MatchError(ContainSubstring("add --rollback")))
+	p.Expect(p.head()).To(Equal(head))
+
 	t.Log("a rollback restores the old manifests, and ignores a commit that only staging has")
 	upgrade := p.staged(upgradeAndAddWorker)
 	p.expectRelease(bad, "17 mail")
@@ -130,17 +136,58 @@ spec: {team: shop, owner: shop, database: {}}
 	before := p.production(blocks)
 
 	for i, c := range cases {
-		command := "deploy/release.sh production " + tags[i]
+		command := "deploy/release.sh production " + tags[i] + " --rollback"
 		p.Expect(p.expectStop(command+" "+c.option, c.reason)).To(Equal(command + " --keep-manifests"))
 	}
 
 	t.Log("the workflow can keep the manifests, or accept the removal")
 	withoutCache := tags[len(tags)-1]
-	p.Expect(p.promote(withoutCache, "keep-manifests")).To(Succeed())
+	p.Expect(p.promote(withoutCache, "rollback", "keep-manifests")).To(Succeed())
 	p.Expect(p.tag("production", "shop")).To(Equal(withoutCache))
 	p.Expect(p.production(blocks)).To(Equal(before))
 	p.Expect(p.promote(withoutCache, "accept-warnings")).To(Succeed())
 	p.Expect(p.production("{.spec.cache}")).To(BeEmpty())
+}
+
+func TestPipelineHotfix(t *testing.T) {
+	const heading = "Release a hotfix"
+	p := newPipeline(t, "production")
+	released := p.staged(usePostgres17)
+	p.Expect(p.promote(released)).To(Succeed())
+	p.staged(upgradeAndAddWorker)
+	p.as(teamMember, page.Code(t, "services/"+stagesGuide, heading, "switch -c", "4f2a9c1", released))
+	p.as(teamMember, "echo fixed >main.go && git add . && git commit -m Fix && git push origin hotfix")
+	fix := strings.TrimSpace(p.as(teamMember, "git rev-parse HEAD"))
+
+	t.Log("a tag that was never released needs a confirmation, and must identify a commit")
+	head := p.head()
+	for _, tag := range []string{fix, "4f2a9c1"} {
+		p.Expect(p.promote(tag, "keep-manifests")).To(MatchError(ContainSubstring("add --hotfix")))
+	}
+	for _, tag := range []string{fix[:39], strings.Repeat("a", 40), "main"} {
+		p.Expect(p.promote(tag, "hotfix")).To(MatchError(ContainSubstring("not the full hash of a commit")))
+	}
+	p.Expect(p.head()).To(Equal(head))
+
+	t.Log("the hotfix reaches production without the changes that staging has")
+	p.Expect(p.promote(fix, "hotfix")).To(Succeed())
+	for range 2 {
+		// The stand-in for docker checks that the build context contains the fix.
+		p.as(teamMember, "docker() { tar -xO main.go; }\n"+p.recipe(stagesGuide, heading, "--hotfix"))
+		p.expectRelease(fix, "17 mail")
+	}
+
+	t.Log("promoting the current tag again applies a change to the overlay")
+	p.push("sed -i 's/value: live/value: paused/' deploy/production/kustomization.yaml")
+	p.Expect(p.promote(fix, "keep-manifests")).To(Succeed())
+	p.Expect(p.deployment("production", "shop", `{..env[?(@.name=="PAYMENTS")].value}`)).To(Equal("paused"))
+
+	t.Log("a later release can be rolled back to the hotfix")
+	merged := p.staged("git merge --no-edit hotfix\n" + usePostgres17)
+	p.Expect(p.promote(merged)).To(Succeed())
+	p.Expect(p.promote(fix)).To(MatchError(ContainSubstring("add --rollback")))
+	p.Expect(p.promote(fix, "rollback")).To(Succeed())
+	p.expectRelease(fix, "17 mail")
 }
 
 func TestPipelineConversion(t *testing.T) {

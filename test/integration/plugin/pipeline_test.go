@@ -213,7 +213,7 @@ func TestPipelineReleases(t *testing.T) {
 	t.Log("an outdated run or clone replaces nothing, and leaves no commit behind")
 	p.Expect(p.release(second)).To(MatchError(ContainSubstring("[rejected]")))
 	p.Expect(p.tag("staging", "shop")).To(Equal(third))
-	_, err := p.attempt(teamMember, "deploy/release.sh production old --keep-manifests")
+	_, err := p.attempt(teamMember, "deploy/release.sh production "+third+" --hotfix")
 	p.Expect(err).To(MatchError(ContainSubstring("[rejected]")))
 	p.Expect(p.as(teamMember, "git status --porcelain; git rev-parse HEAD")).To(Equal(third + "\n"))
 	p.Expect(p.tag("production", "shop")).To(Equal(second))

@@ -1,4 +1,4 @@
-# Releases a commit that staging has run to production. Promoting an earlier commit is a rollback.
+# Releases a commit that staging has run to production. It also releases rollbacks and hotfixes.
 # If main is protected, give the checkout a token that may push to it.
 name: promote
 run-name: Promote ${{ inputs.tag }}
@@ -9,6 +9,12 @@ on:
       tag:
         description: The image's tag, which is the full hash of its commit
         required: true
+      rollback:
+        description: Go back to a commit that is older than the one in production
+        type: boolean
+      hotfix:
+        description: Release an image that staging has never run, with the manifests that production has now
+        type: boolean
       keep-manifests:
         description: Change only the image, and keep the manifests that production has now
         type: boolean
@@ -38,11 +44,15 @@ jobs:
           kubeconfig: ${{ secrets.KUBECONFIG || secrets.KUBECONFIG_PRODUCTION }}
       - run: |
           options=()
+          if [ "$ROLLBACK" = true ]; then options+=(--rollback); fi
+          if [ "$HOTFIX" = true ]; then options+=(--hotfix); fi
           if [ "$KEEP_MANIFESTS" = true ]; then options+=(--keep-manifests); fi
           if [ "$ACCEPT_WARNINGS" = true ]; then options+=(--strict); fi
           git pull --ff-only origin main
           deploy/release.sh production "$TAG" "${options[@]}"
         env: # in variables, the inputs cannot become part of the script
           TAG: ${{ inputs.tag }}
+          ROLLBACK: ${{ inputs.rollback }}
+          HOTFIX: ${{ inputs.hotfix }}
           KEEP_MANIFESTS: ${{ inputs.keep-manifests }}
           ACCEPT_WARNINGS: ${{ inputs.accept-warnings }}
