@@ -35,7 +35,7 @@ func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbo
 	applied = warning.Append(applied, unchecked)
 	found.Report(cmp.Or(perimeterErr, box.CheckPolicies(foreign)), ready(v1alpha1.ConditionPerimeterReady, applied))
 
-	wiringErr := errors.Join(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Data()), r.applyPullSecret(ctx, box))
+	wiringErr := errors.Join(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Data()), r.applyPullSecret(ctx, w, box))
 	found.Add(wiringErr)
 
 	found.Merge(r.grantOrRevoke(ctx, w, box, blocked || cmp.Or(quotaErr, perimeterErr, wiringErr) != nil))

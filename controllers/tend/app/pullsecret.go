@@ -21,7 +21,7 @@ import (
 
 // applyPullSecret copies the AppClass's image pull Secret into the sandbox, and adds it to the default ServiceAccount
 // so that pods use it.
-func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) error {
+func (r *Reconciler) applyPullSecret(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
 	if box.Class.Spec.PullSecretRef == nil {
 		return nil
 	}
@@ -44,9 +44,13 @@ func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) e
 		return status.Conflict(v1alpha1.ConditionAccessReady, v1alpha1.ReasonNameConflict,
 			"Secret %s in the sandbox has the same name as the image pull Secret of AppClass %s. Rename the Secret "+
 				"in the sandbox", from.Name, box.Class.Name)
+	// The type of a Secret is immutable, so the copy has to be replaced.
+	case err == nil && replica.Type != source.Type:
+		if err = r.delete(ctx, w, "Secret", replica); err == nil {
+			_, err = apply.Secret(ctx, r.Client, nil, want)
+		}
 	case err == nil:
-		// Keep the type of the existing copy, because the type of a Secret is immutable.
-		_, err = apply.Secret(ctx, r.Client, replica, want.WithType(replica.Type))
+		_, err = apply.Secret(ctx, r.Client, replica, want)
 	}
 	if err != nil {
 		return status.Rejected(fmt.Errorf("copy Secret %s to %s: %w", from, namespace, err),

@@ -189,6 +189,25 @@ func TestNameConflict(t *testing.T) {
 	w.Expect(w.Secret(w.box, own.Name)).To(HaveKeyWithValue("password", "of-the-owner-"+w.box))
 }
 
+// The type of a Secret is immutable, so the platform team corrects it by recreating the Secret.
+func TestPullSecretFollowsTheTypeOfItsSource(t *testing.T) {
+	w := newWorld(t, alice).start()
+	source := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.Platform, Name: "registry"}}
+	w.Delete(source.DeepCopy())
+	source.Type = corev1.SecretTypeDockerConfigJson
+	source.StringData = map[string]string{corev1.DockerConfigJsonKey: `{"auths": {}}`}
+	w.Create(source)
+	w.Change(w.app, func() { w.app.Annotations = map[string]string{"tendtech.io/reconcile": "1"} })
+
+	w.Eventually(func() (corev1.SecretType, error) {
+		replica := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.box, Name: source.Name}}
+		err := w.Read(replica)
+		return replica.Type, err
+	}).Should(Equal(corev1.SecretTypeDockerConfigJson))
+	w.Expect(w.Secret(w.box, source.Name)).To(Equal(map[string]string{corev1.DockerConfigJsonKey: `{"auths": {}}`}))
+	w.Ready(w.app)
+}
+
 func TestCapsOfTheClassAreTheHighest(t *testing.T) {
 	w := newWorld(t, alice+"\nresourceCaps: {memory: 9Gi}")
 	w.Create(testenv.NewSecret(w.Platform, "registry", "password", "pulls-images-"+w.Platform), w.class, w.app)
