@@ -237,7 +237,7 @@ type AppStatus struct {
 	// +kubebuilder:validation:MaxLength=32
 	State State `json:"state,omitempty"`
 	// url is the address of the service in the sandbox, taken from the first HTTPRoute or Ingress that has a hostname.
-	// Ingresses are only considered if the AppClass sets a domain.
+	// It can take up to ten minutes to reflect a new or changed route.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	URL string `json:"url,omitempty"`

@@ -117,24 +117,22 @@ func reachOutside(peers []networkingv1.NetworkPolicyPeer) bool {
 // hostname.
 //
 // It returns an error for a route with a hostname outside the sandbox's domain. The admission policy rejects such
-// routes, but a route may have been created before the policy was installed. It returns a warning if the operator is
-// not permitted to list Ingresses.
+// routes, but a route may have been created before the policy was installed. It returns a warning if the AppClass
+// sets a domain and the operator is not permitted to list Ingresses.
 func (r *Reconciler) observeRoutes(ctx context.Context, box sandbox.Sandbox) (unchecked warning.Warning, failed error) {
 	routes, err := list(ctx, r.Live, route.Kind, client.InNamespace(box.Name()))
 	if err != nil {
 		return unchecked, err
 	}
 	ingresses := &networkingv1.IngressList{}
-	// Without a domain there are no hostnames to check, so skip the request for Ingresses.
-	if box.Class.Spec.Domain != "" {
-		switch err = r.Live.List(ctx, ingresses, client.InNamespace(box.Name())); {
-		case apierrors.IsForbidden(err):
-			unchecked = warning.Hint(
-				"the hostnames of Ingresses are not checked, because the operator is not permitted to list " +
-					"Ingresses. Ask the platform team to update the operator's role")
-		case err != nil:
-			return unchecked, fmt.Errorf("list Ingress: %w", err)
-		}
+	err = r.Live.List(ctx, ingresses, client.InNamespace(box.Name()))
+	if err != nil && !apierrors.IsForbidden(err) {
+		return unchecked, fmt.Errorf("list Ingress: %w", err)
+	}
+	if err != nil && box.Class.Spec.Domain != "" {
+		unchecked = warning.Hint(
+			"the hostnames of Ingresses are not checked, because the operator is not permitted to list " +
+				"Ingresses. Ask the platform team to update the operator's role")
 	}
 	box.App.Status.URL = ""
 	observe := func(name, scheme string, hosts []string) {

@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -121,4 +122,28 @@ func TestPlainErrorReplacesReady(t *testing.T) {
 	}
 	g.Expect(live.Get(t.Context(), client.ObjectKeyFromObject(app), app)).To(Succeed())
 	g.Expect(app.Status.Conditions[0].Message).To(HaveSuffix("etcd is full"))
+}
+
+func TestURLOfIngressWithoutDomain(t *testing.T) {
+	g := NewWithT(t)
+	box := sandbox.Sandbox{App: &v1alpha1.App{ObjectMeta: metav1.ObjectMeta{Name: "idea"}}, Class: &v1alpha1.AppClass{}}
+	c := fake.NewClientBuilder().WithObjects(&networkingv1.Ingress{
+		ObjectMeta: metav1.ObjectMeta{Namespace: box.Name(), Name: "web"},
+		Spec:       networkingv1.IngressSpec{Rules: []networkingv1.IngressRule{{Host: "idea.example.com"}}},
+	}).Build()
+	g.Expect(newReconciler(c).observeRoutes(t.Context(), box)).To(BeZero())
+	g.Expect(box.App.Status.URL).To(Equal("http://idea.example.com"))
+
+	// A role that cannot list Ingresses deserves a hint only if there are hostnames to check.
+	r := newReconciler(interceptor.NewClient(c, interceptor.Funcs{
+		List: func(_ context.Context, _ client.WithWatch, list client.ObjectList, _ ...client.ListOption) error {
+			if _, isIngress := list.(*networkingv1.IngressList); isIngress {
+				return apierrors.NewForbidden(networkingv1.Resource("ingresses"), "", errors.New("no permission"))
+			}
+			return nil
+		},
+	}))
+	g.Expect(r.observeRoutes(t.Context(), box)).To(BeZero())
+	box.Class.Spec.Domain = "example.com"
+	g.Expect(r.observeRoutes(t.Context(), box)).To(HaveField("Text", ContainSubstring("not checked")))
 }
