@@ -47,6 +47,23 @@ func TestInput(t *testing.T) {
 	}
 }
 
+func TestSyntaxErrorNamesTheLineOfTheFile(t *testing.T) {
+	const (
+		valid  = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
+		broken = "apiVersion: v1\ndata:\n\tkey: value\n"
+	)
+	for text, want := range map[string]string{
+		broken:                   "line 3:",
+		valid + "---\n" + broken: "line 7:",
+		"---\n" + valid + "---\n# empty\n--- # next\n" + broken: "line 10:",
+		strings.ReplaceAll(valid+"---\n"+broken, "\n", "\r\n"):  "line 7:",
+	} {
+		inDirectory(t, map[string]string{"app.yaml": text})
+		_, _, err := execute("render -f app.yaml")
+		NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring("app.yaml"), ContainSubstring(want))), text)
+	}
+}
+
 // warningsOf renders the files of a new directory, and returns the warnings. They do not fail the command without --strict.
 func warningsOf(t *testing.T, args string, files map[string]string) []string {
 	t.Helper()

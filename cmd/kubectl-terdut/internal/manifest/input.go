@@ -264,7 +264,7 @@ func decode(s source) ([]Manifest, error) {
 	infos, err := cliresource.NewLocalBuilder().Unstructured().Schema(check).Flatten().
 		Stream(bytes.NewReader(s.content), s.name).Do().Infos()
 	if err != nil {
-		return nil, check.explain(err)
+		return nil, check.explain(locate(s, err))
 	}
 	var out []Manifest
 	for _, info := range infos {

@@ -3,11 +3,14 @@ package manifest
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"iter"
 	"regexp"
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v3"
+	kubeyaml "sigs.k8s.io/yaml"
 )
 
 // document is the syntax tree of a YAML document. It preserves line numbers, aliases and duplicate keys.
@@ -46,6 +49,23 @@ func parse(content []byte) []document {
 		linesBefore += bytes.Count(part, []byte("\n"))
 	}
 	return out
+}
+
+// locate corrects the line number in a YAML syntax error from kubectl's decoder, which counts from the start of the
+// document instead of the file. It returns any other error unchanged.
+func locate(s source, err error) error {
+	if !strings.Contains(err.Error(), "error converting YAML to JSON") {
+		return err
+	}
+	linesBefore := 0
+	for _, part := range separator.Split(string(s.content), -1) {
+		if _, syntaxErr := kubeyaml.YAMLToJSON([]byte(part)); syntaxErr != nil {
+			_, syntaxErr = kubeyaml.YAMLToJSON([]byte(strings.Repeat("\n", linesBefore) + part))
+			return fmt.Errorf("error parsing %s: %w", s.name, syntaxErr)
+		}
+		linesBefore += strings.Count(part, "\n")
+	}
+	return err
 }
 
 // nodes iterates over a YAML node and all its descendants. It does not follow aliases.
