@@ -724,7 +724,7 @@ spec:
               url:
                 description: |-
                   url is the address of the service in the sandbox, taken from the first HTTPRoute or Ingress that has a hostname.
-                  Ingresses are only considered if the AppClass sets a domain.
+                  It can take up to ten minutes to reflect a new or changed route.
                 maxLength: 512
                 type: string
             type: object

@@ -4,12 +4,10 @@ import (
 	"cmp"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
-
-// defaultConnections is PostgreSQL's default for max_connections.
-const defaultConnections = 100
 
 // shrinkHints returns hints for a database whose size or connection limit decreases. That is easy to overlook if an
 // older manifest is applied, because the manifest may simply lack those fields.
@@ -26,8 +24,8 @@ func (c comparison) shrinkHints(ref kinds.Ref) (hints []warning.Warning) {
 		hints = append(hints, warning.Hint("its memory decreases from %s to %s. To keep it, set spec.database.size to %s",
 			oldMemory, newMemory, before.Size))
 	}
-	oldLimit := cmp.Or(before.MaxConnections, defaultConnections)
-	newLimit := cmp.Or(after.MaxConnections, defaultConnections)
+	oldLimit := cmp.Or(before.MaxConnections, database.DefaultConnections)
+	newLimit := cmp.Or(after.MaxConnections, database.DefaultConnections)
 	if newLimit < oldLimit {
 		hints = append(hints, warning.Hint("its connection limit decreases from %d to %d. To keep it, set "+
 			"spec.database.maxConnections to %[1]d", oldLimit, newLimit))

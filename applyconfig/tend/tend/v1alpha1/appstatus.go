@@ -22,7 +22,7 @@ type AppStatusApplyConfiguration struct {
 	// state shows how far the App has progressed toward production: Sandbox, InReview, Promoted or Rejected.
 	State *tendv1alpha1.State `json:"state,omitempty"`
 	// url is the address of the service in the sandbox, taken from the first HTTPRoute or Ingress that has a hostname.
-	// Ingresses are only considered if the AppClass sets a domain.
+	// It can take up to ten minutes to reflect a new or changed route.
 	URL *string `json:"url,omitempty"`
 	// sandboxArtifact describes the latest successful build of the App.
 	SandboxArtifact *ArtifactApplyConfiguration `json:"sandboxArtifact,omitempty"`

@@ -16,8 +16,8 @@ import (
 // handling, because CloudNativePG restarts the instances in the right order.
 
 const (
-	// defaultConnections is PostgreSQL's default for max_connections.
-	defaultConnections = 100
+	// DefaultConnections is PostgreSQL's default for max_connections.
+	DefaultConnections = 100
 	// connectionMemory is PostgreSQL's default for work_mem, in bytes. Each connection may use this much memory for
 	// each sort.
 	connectionMemory = 4 << 20
@@ -47,7 +47,7 @@ func ArchivedMaxConnections(app *v1alpha1.Application, archive string) int32 {
 // connectionWarnings returns a warning if the allowed number of connections could use more memory than the limit of a
 // database instance.
 func connectionWarnings(app *v1alpha1.Application, desired *cnpg.ClusterSpec) []warning.Warning {
-	wanted := int64(cmp.Or(app.Spec.Database.MaxConnections, defaultConnections))
+	wanted := int64(cmp.Or(app.Spec.Database.MaxConnections, DefaultConnections))
 	memory := desired.Resources.Limits.Memory()
 	if fitting := memory.Value() / connectionMemory; wanted > fitting {
 		return []warning.Warning{warning.Hint(
