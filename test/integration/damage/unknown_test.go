@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 // setLaterField adds a field to the CRD of a resource, as a later version would, and sets that field. It waits until the
@@ -43,6 +44,7 @@ func (w *world) setLaterField(o client.Object, field string) *unstructured.Unstr
 
 func TestApplicationWithAnUnknownField(t *testing.T) {
 	w := newWorld(t, "steward").start()
+	w.Create(testenv.NewSecret(w.Tenant, "shop-db-app", "uri", "postgres://shop-db-rw/app"))
 	app := w.application("shop", "database: {deletionPolicy: Retain}")
 	deployment := w.existing("apps/v1", "Deployment", w.Tenant, "shop")
 	database := w.existing("postgresql.cnpg.io/v1", "Cluster", w.Tenant, "shop-db")
