@@ -147,6 +147,9 @@ const (
 	EventOrphaned = "Orphaned"
 	// EventKeyKept reports that a TerdutServer was deleted, but the Secret with the operator's API key was kept.
 	EventKeyKept = "KeyKept"
+	// EventDatabaseChanged on a TerdutServer reports that the server is connected to an empty database although it had
+	// data before, or that it has returned to its earlier database.
+	EventDatabaseChanged = "DatabaseChanged"
 	// EventDatabasePasswordChanged reports that the database password of a TerdutServer has changed.
 	EventDatabasePasswordChanged = "DatabasePasswordChanged"
 	// EventAdoptionRequested on a TerdutServer reports that a TerdutTeam in another namespace needs permission to adopt

@@ -93,11 +93,26 @@ type RemoteStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	Former []FormerObject `json:"former,omitempty"`
+	// earlier identifies this resource's objects in a database that the server used before. If the server returns to
+	// that database, the operator uses them again.
+	// +optional
+	Earlier *EarlierObjects `json:"earlier,omitempty"`
 	// pendingCreate describes a create request to the server whose result has not been recorded yet.
 	//
 	// Deprecated: only operator version 0.1 wrote it.
 	// +optional
 	PendingCreate *PendingCreate `json:"pendingCreate,omitempty"`
+}
+
+// EarlierObjects identifies the objects that a resource had in a database that terdut-server no longer uses.
+type EarlierObjects struct {
+	// database is an opaque value that identifies the database.
+	// +kubebuilder:validation:MaxLength=64
+	Database string `json:"database"`
+	// objects lists the objects. The last one was in use, and the others were waiting to be deleted.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	Objects []FormerObject `json:"objects"`
 }
 
 // FormerObject identifies an object on terdut-server in a team that the resource no longer refers to.

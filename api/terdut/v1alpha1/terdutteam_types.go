@@ -16,6 +16,7 @@ import (
 // +kubebuilder:printcolumn:name="Server",type=string,JSONPath=`.spec.serverRef.name`,priority=1
 // +kubebuilder:printcolumn:name="ID",type=integer,JSONPath=`.status.teamID`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Cannot Page",type=string,JSONPath=`.status.conditions[?(@.type=="CannotPage")].status`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 200",message="metadata.name may have at most 200 characters: shorten it"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.remote) || self.spec.serverRef.name == oldSelf.spec.serverRef.name && has(self.spec.serverRef.__namespace__) == has(oldSelf.spec.serverRef.__namespace__) && (!has(self.spec.serverRef.__namespace__) || self.spec.serverRef.__namespace__ == oldSelf.spec.serverRef.__namespace__) || has(self.spec.serverRef.__namespace__) && has(oldSelf.status.remote.server) && oldSelf.status.remote.server == self.spec.serverRef.__namespace__ + '/' + self.spec.serverRef.name",fieldPath=".spec.serverRef",message="serverRef is immutable once the team exists on a server. To move the team, create a TerdutTeam on the other server and update each teamRef. Deleting this TerdutTeam also deletes the team and its escalation policy, dead man's switches and webhook keys, unless deletionPolicy is Orphan"
 type TerdutTeam struct {

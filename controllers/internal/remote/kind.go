@@ -3,6 +3,7 @@ package remote
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -50,6 +51,11 @@ type State struct {
 	DeleteAfter time.Time
 	// Rotated is the last value of Desired.Rotate for which the rotation was carried out.
 	Rotated string
+}
+
+// IsListed reports whether the current object is among the given objects. The desired parameter is the name in the spec.
+func (s *State) IsListed(objects []Object, desired string) bool {
+	return slices.ContainsFunc(objects, func(o Object) bool { return s.Current.is(&o, desired) })
 }
 
 // Desired describes the object on terdut-server that a custom resource specifies, and how to manage that object.

@@ -54,6 +54,10 @@ type Target struct {
 	Unreadable scope.Unreadable
 }
 
+// IsCleanUp reports whether the target of an escalation rule, a dead man's switch or an alert source was taken from the
+// resource's status in order to delete an object, rather than resolved from its teamRef.
+func (t *Target) IsCleanUp() bool { return t.Team == nil }
+
 // Place returns the target's server and team ID in the form in which a resource's status stores them.
 func (t *Target) Place() record.Place {
 	return record.Place{Server: client.ObjectKeyFromObject(t.Object).String(), TeamID: t.TeamID}

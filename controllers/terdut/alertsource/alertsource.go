@@ -213,6 +213,7 @@ func (m *member) Store(state remote.State) {
 // and all others are marked as KeyLost. The server never returns a key again, so if one of those others belongs to this
 // alert source, it has to be replaced.
 func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
+	fresh = fresh || m.IsEarlierOutdated(ctx, m.at.Object)
 	integrations, err := m.at.Integrations(ctx, m.at.TeamID, fresh)
 	if err != nil {
 		return nil, err
@@ -220,6 +221,12 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 	secret, err := m.secret(ctx, m.secretName(), fresh)
 	if err != nil {
 		return nil, err
+	}
+	followsDatabase := fresh && !m.at.IsCleanUp()
+	if followsDatabase {
+		if secret, err = m.restoreKey(ctx, secret, integrations); err != nil {
+			return nil, err
+		}
 	}
 	owner := secrets.KeyOwnerOf(secret)
 	m.keyOwnerID = owner.ID
@@ -233,7 +240,10 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 		}
 		out = append(out, o)
 	}
-	return out, nil
+	if followsDatabase {
+		_, err = m.Follow(ctx, m.w, m.at.Object, m, out)
+	}
+	return out, err
 }
 
 // Create creates an integration on the server, and stores its webhook URL and key in the Secret. The server returns the

@@ -85,8 +85,11 @@ func (m *member) emptySecret(name string) *corev1ac.SecretApplyConfiguration {
 // withKeyOf returns the apply configuration for a webhook Secret with the given name, using the webhook URL and key
 // from an existing Secret.
 func (m *member) withKeyOf(name string, from *corev1.Secret) *corev1ac.SecretApplyConfiguration {
-	address := cmp.Or(string(from.Data[v1alpha1.URLKey]), string(from.Data[v1alpha1.InternalURLKey]))
-	return m.withKey(name, secrets.KeyOwnerOf(from), address, secrets.Key(from))
+	return earlierKeyOf(from).addTo(m.withKey(name, secrets.KeyOwnerOf(from), addressOf(from), secrets.Key(from)))
+}
+
+func addressOf(secret *corev1.Secret) string {
+	return cmp.Or(string(secret.Data[v1alpha1.URLKey]), string(secret.Data[v1alpha1.InternalURLKey]))
 }
 
 // withKey returns the apply configuration for a webhook Secret that contains an integration's URLs and key. As a side
@@ -121,7 +124,7 @@ func (m *member) publish(ctx context.Context, secret *corev1.Secret, o remote.Ob
 				"Secret %q", o.ID, secret.Name)
 	}
 	owner := secrets.KeyOwner{ID: o.ID, CreatedAt: o.CreatedAt}
-	return m.outbox.WriteKey(ctx, m.source, secret, m.withKey(secret.Name, owner, address, key))
+	return m.outbox.WriteKey(ctx, m.source, secret, m.keyToKeep(secret).addTo(m.withKey(secret.Name, owner, address, key)))
 }
 
 // moveSecret handles a change to spec.webhookSecretName. It copies the webhook URL and key to the new Secret, deletes

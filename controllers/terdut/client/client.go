@@ -176,15 +176,36 @@ func (c *Clients) ForBootstrap(ctx context.Context, server *v1alpha1.TerdutServe
 // keyFrom reads the operator's API key for a server from the credentials Secret. It returns "" if no key is stored, or
 // if the key was issued by a different host than the one that the TerdutServer now points to.
 func keyFrom(ctx context.Context, from client.Reader, server *v1alpha1.TerdutServer) (string, error) {
-	name := types.NamespacedName{Namespace: server.Namespace, Name: v1alpha1.CredentialsSecretName(server.Name)}
-	secret := &corev1.Secret{}
-	if err := from.Get(ctx, name, secret); client.IgnoreNotFound(err) != nil {
-		return "", fmt.Errorf("read Secret %s: %w", name, err)
+	secret, err := readCredentials(ctx, from, server)
+	if err != nil {
+		return "", err
 	}
 	if issuer := secret.Annotations[v1alpha1.AnnotationIssuer]; issuer != "" && issuer != Host(server) {
 		return "", nil
 	}
 	return string(secret.Data[v1alpha1.KeyKey]), nil
+}
+
+// LeftAtAnnotation is set on the Secret with the operator's API key while that Secret also contains the keys of an
+// earlier database. Its value is the time at which the server left that database.
+const LeftAtAnnotation = v1alpha1.Domain + "/earlier-left-at"
+
+// EarlierDatabase returns an opaque value that identifies the earlier database for which the operator has kept its
+// keys. It returns "" if there is none. The value changes when the server returns to that database, and when another
+// database takes its place.
+func EarlierDatabase(ctx context.Context, from client.Reader, server *v1alpha1.TerdutServer) (string, error) {
+	secret, err := readCredentials(ctx, from, server)
+	return secret.Annotations[LeftAtAnnotation], err
+}
+
+// readCredentials returns the Secret with the operator's API key. The Secret is empty if it does not exist.
+func readCredentials(ctx context.Context, from client.Reader, server *v1alpha1.TerdutServer) (*corev1.Secret, error) {
+	name := types.NamespacedName{Namespace: server.Namespace, Name: v1alpha1.CredentialsSecretName(server.Name)}
+	secret := &corev1.Secret{}
+	if err := from.Get(ctx, name, secret); client.IgnoreNotFound(err) != nil {
+		return secret, fmt.Errorf("read Secret %s: %w", name, err)
+	}
+	return secret, nil
 }
 
 // Forget removes the connection and the request metrics of a deleted TerdutServer.

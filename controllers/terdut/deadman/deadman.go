@@ -116,6 +116,7 @@ func (m *member) Store(s remote.State) {
 }
 
 func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
+	fresh = fresh || m.IsEarlierOutdated(ctx, m.at.Object)
 	switches, err := m.at.Switches(ctx, m.at.TeamID, fresh)
 	out := make([]remote.Object, 0, len(switches))
 	isNameInUse := slices.ContainsFunc(switches, func(s terdutapi.DeadmanSwitch) bool { return s.Name == m.sw.Spec.Name })
@@ -134,6 +135,9 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 			m.standIn = &switches[i]
 		}
 		out = append(out, o)
+	}
+	if err == nil && fresh && !m.at.IsCleanUp() {
+		_, err = m.Follow(ctx, m.w, m.at.Object, m, out)
 	}
 	return out, err
 }

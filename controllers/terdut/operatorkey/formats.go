@@ -65,9 +65,8 @@ func convertKeyring(server *v1alpha1.TerdutServer, ring *keyring) {
 	}
 	isExposed := slices.ContainsFunc(recorded.Exposed, func(e v1alpha1.ExposedKey) bool { return e.KeyID == ring.id })
 	if ring.source == sourceMinted && isExposed {
-		// Version 0.1 had marked this key as exposed and was about to rotate it. Setting the source to Bootstrap
-		// triggers that rotation.
-		ring.source = sourceBootstrap
+		// Version 0.1 had marked this key as exposed and was about to rotate it.
+		ring.source = sourceExposed
 	}
 }
 
@@ -107,7 +106,7 @@ func (r *keyring) retireUnfinished(next *keyring, now time.Time) {
 	if next.source == "" || next.key == "" || next.key == r.key || next.key == r.previous {
 		return
 	}
-	r.previous = next.key
+	r.previous, r.previousSource = next.key, next.source
 	if next.id != 0 {
 		r.retiring = append(r.retiring, next.retire(now))
 	}

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -37,6 +38,9 @@ const (
 	retiringAnnotation = v1alpha1.Domain + "/retiring-keys"
 	attemptAnnotation  = v1alpha1.Domain + "/bootstrap-attempt"
 	problemAnnotation  = v1alpha1.Domain + "/bootstrap-problem"
+	sinceAnnotation    = v1alpha1.Domain + "/in-use-since"
+	// previousSourceAnnotation records the source of the previous key.
+	previousSourceAnnotation = v1alpha1.Domain + "/previous-key-source"
 	// bootstrappedAnnotation records when the operator last bootstrapped the server. It is stored in the same write as
 	// the bootstrap key, so that a crash cannot leave one without the other.
 	bootstrappedAnnotation = v1alpha1.Domain + "/bootstrapped-at"
@@ -49,6 +53,10 @@ const (
 	sourceBootstrap = "Bootstrap"
 	sourceMinted    = "Minted"
 	sourceProvided  = "Provided"
+	// These sources also cause an immediate rotation. A Previous key is one that the operator fell back to after the
+	// server had rejected a newer key. An Exposed key was copied to a namespace that must no longer have access.
+	sourcePrevious = "Previous"
+	sourceExposed  = "Exposed"
 )
 
 // apiKey is one of the operator's API keys, with the IDs that are needed to revoke it.
@@ -69,12 +77,8 @@ func (k *apiKey) retire(at time.Time) v1alpha1.RetiringKey {
 	}
 }
 
-// keyring is the parsed content of the Secret that stores the operator's API key for one server.
-type keyring struct {
-	name types.NamespacedName
-	// live is the Secret that the keyring was parsed from, or nil if the Secret does not exist.
-	live *corev1.Secret
-
+// database contains the operator's keys for one database of a terdut-server, and their metadata.
+type database struct {
 	apiKey
 	// issuer is the host that issued the keys, and the only host that they may be sent to. issued is the creation time
 	// of the current key.
@@ -82,16 +86,32 @@ type keyring struct {
 	// rotated is the last value of the TerdutServer's `rotate` annotation that the operator has handled.
 	rotated string
 	// previous is the key that was in use before the last rotation. It is kept because a server that is restored from a
-	// backup may accept only that key.
-	previous string
+	// backup may accept only that key. Operator versions before 0.11 did not record its source.
+	previous, previousSource string
 	// retiring lists the keys that have been replaced but not revoked yet.
 	retiring []v1alpha1.RetiringKey
-	// attempt is the time of the operator's first bootstrap request. It is attemptRejected if the server rejected that
-	// request because it already had users.
-	attempt string
 	// bootstrapped is the time of the operator's last successful bootstrap. Operator versions before 0.7 did not record
 	// it.
 	bootstrapped string
+	// since is the time at which this database replaced another one. It is empty for a server's first database.
+	since string
+}
+
+// keyring is the parsed content of the Secret that stores the operator's API key for one server.
+type keyring struct {
+	name types.NamespacedName
+	// live is the Secret that the keyring was parsed from, or nil if the Secret does not exist.
+	live *corev1.Secret
+
+	// database is the database that the server currently uses.
+	database
+	// earlier is a database that the server used before, or the zero value if none is remembered. leftAt is the time at
+	// which the operator noticed that the server had left it. See earlier.go.
+	earlier database
+	leftAt  string
+	// attempt is the time of the operator's first bootstrap request. It is attemptRejected if the server rejected that
+	// request because it already had users.
+	attempt string
 	// response is the raw response to a successful bootstrap request that the operator could not parse. problem
 	// describes why parsing failed.
 	response, problem string
@@ -106,29 +126,18 @@ func parseKeyring(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring
 	if secret == nil {
 		return &keyring{name: keyringName(server)}
 	}
-	a := secret.Annotations
 	ring := &keyring{
-		name: keyringName(server),
-		live: secret,
-		apiKey: apiKey{
-			key:     string(secret.Data[v1alpha1.KeyKey]),
-			source:  a[sourceAnnotation],
-			id:      secrets.ParseID(a[keyIDAnnotation]),
-			owner:   secrets.ParseID(a[ownerAnnotation]),
-			account: secrets.ParseID(a[accountAnnotation]),
-		},
-		issuer:   a[v1alpha1.AnnotationIssuer],
-		issued:   a[issuedAnnotation],
-		rotated:  a[rotatedAnnotation],
-		previous: string(secret.Data[previousKey]),
-		attempt:  a[attemptAnnotation],
+		name:     keyringName(server),
+		live:     secret,
+		database: parseDatabase(secret, ""),
+		attempt:  secret.Annotations[attemptAnnotation],
 		response: string(secret.Data[responseKey]),
-		problem:  a[problemAnnotation],
-
-		bootstrapped: a[bootstrappedAnnotation],
+		problem:  secret.Annotations[problemAnnotation],
 	}
-	if json.Unmarshal([]byte(a[retiringAnnotation]), &ring.retiring) != nil {
-		ring.retiring = nil
+	// A user who removes the earlier key from the Secret also discards the remaining entries of that database.
+	if earlier := parseDatabase(secret, earlierPrefix); earlier.key != "" {
+		ring.earlier = earlier
+		ring.leftAt = secret.Annotations[terdut.LeftAtAnnotation]
 	}
 	convertKeyring(server, ring)
 	// Do not revoke old keys if the Secret is read-only, because the operator could not record that they have been
@@ -139,24 +148,71 @@ func parseKeyring(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring
 	return ring
 }
 
+// parseDatabase parses the entries and annotations of the Secret whose names have the given prefix.
+func parseDatabase(secret *corev1.Secret, prefix string) database {
+	annotation := func(name string) string { return secret.Annotations[withPrefix(name, prefix)] }
+	d := database{
+		apiKey: apiKey{
+			key:     string(secret.Data[prefix+v1alpha1.KeyKey]),
+			source:  annotation(sourceAnnotation),
+			id:      secrets.ParseID(annotation(keyIDAnnotation)),
+			owner:   secrets.ParseID(annotation(ownerAnnotation)),
+			account: secrets.ParseID(annotation(accountAnnotation)),
+		},
+		issuer:         annotation(v1alpha1.AnnotationIssuer),
+		issued:         annotation(issuedAnnotation),
+		rotated:        annotation(rotatedAnnotation),
+		previous:       string(secret.Data[prefix+previousKey]),
+		previousSource: annotation(previousSourceAnnotation),
+		bootstrapped:   annotation(bootstrappedAnnotation),
+		since:          annotation(sinceAnnotation),
+	}
+	if json.Unmarshal([]byte(annotation(retiringAnnotation)), &d.retiring) != nil {
+		d.retiring = nil
+	}
+	return d
+}
+
+// addTo adds the database's keys and metadata to the data and annotations of a Secret, under names with the given
+// prefix.
+func (d *database) addTo(data map[string][]byte, annotations map[string]string, prefix string) {
+	data[prefix+v1alpha1.KeyKey] = []byte(d.key)
+	data[prefix+previousKey] = []byte(d.previous)
+	values := map[string]string{
+		sourceAnnotation:          d.source,
+		keyIDAnnotation:           secrets.FormatID(d.id),
+		ownerAnnotation:           secrets.FormatID(d.owner),
+		accountAnnotation:         secrets.FormatID(d.account),
+		v1alpha1.AnnotationIssuer: d.issuer,
+		issuedAnnotation:          d.issued,
+		rotatedAnnotation:         d.rotated,
+		previousSourceAnnotation:  d.previousSource,
+		bootstrappedAnnotation:    d.bootstrapped,
+		sinceAnnotation:           d.since,
+	}
+	if raw, err := json.Marshal(d.retiring); err == nil && len(d.retiring) > 0 {
+		values[retiringAnnotation] = string(raw)
+	}
+	for name, value := range values {
+		annotations[withPrefix(name, prefix)] = value
+	}
+}
+
+// withPrefix inserts a prefix after the domain of an annotation name.
+func withPrefix(annotation, prefix string) string {
+	return strings.Replace(annotation, "/", "/"+prefix, 1)
+}
+
 // render returns the apply configuration of the Secret that stores the keyring.
 func (r *keyring) render() *corev1ac.SecretApplyConfiguration {
 	annotations := map[string]string{
-		sourceAnnotation:          r.source,
-		keyIDAnnotation:           secrets.FormatID(r.id),
-		ownerAnnotation:           secrets.FormatID(r.owner),
-		accountAnnotation:         secrets.FormatID(r.account),
-		v1alpha1.AnnotationIssuer: r.issuer,
-		issuedAnnotation:          r.issued,
-		rotatedAnnotation:         r.rotated,
-		attemptAnnotation:         r.attempt,
-		problemAnnotation:         r.problem,
-		bootstrappedAnnotation:    r.bootstrapped,
+		attemptAnnotation:       r.attempt,
+		problemAnnotation:       r.problem,
+		terdut.LeftAtAnnotation: r.leftAt,
 	}
-	if raw, err := json.Marshal(r.retiring); err == nil && len(r.retiring) > 0 {
-		annotations[retiringAnnotation] = string(raw)
-	}
-	data := map[string][]byte{v1alpha1.KeyKey: []byte(r.key), previousKey: []byte(r.previous), responseKey: []byte(r.response)}
+	data := map[string][]byte{responseKey: []byte(r.response)}
+	r.addTo(data, annotations, "")
+	r.earlier.addTo(data, annotations, earlierPrefix)
 	maps.DeleteFunc(annotations, func(_, value string) bool { return value == "" })
 	maps.DeleteFunc(data, func(_ string, value []byte) bool { return len(value) == 0 })
 	return secrets.New(r.name).WithAnnotations(annotations).WithData(data)
@@ -164,8 +220,8 @@ func (r *keyring) render() *corev1ac.SecretApplyConfiguration {
 
 // isFor reports whether the stored keys may be sent to the host that the TerdutServer currently points to. That is the
 // case if the same host issued them, or if no issuer is recorded.
-func (r *keyring) isFor(server *v1alpha1.TerdutServer) bool {
-	return r.issuer == "" || r.issuer == terdut.Host(server)
+func (d *database) isFor(server *v1alpha1.TerdutServer) bool {
+	return d.issuer == "" || d.issuer == terdut.Host(server)
 }
 
 // readOnly reports whether the operator must not modify the Secret, because it is immutable or belongs to another

@@ -120,12 +120,17 @@ func (k *Keeper) withdraw(
 		return nil
 	}
 	exposed := ring.key
+	if ring.earlier.key != "" {
+		ring.exposeEarlier(k.Now())
+		if err := k.write(ctx, server, ring); err != nil {
+			return err
+		}
+	}
 	if !slices.ContainsFunc(surplus, func(one *corev1.Secret) bool { return secrets.Key(one) == exposed }) {
 		ring.endGrace(k.Now())
 		return k.write(ctx, server, ring)
 	}
-	const reason = "the previous key was copied to a namespace that must no longer have access"
-	if err := k.renew(ctx, w, server, ring, 0, reason); err != nil {
+	if err := k.renew(ctx, w, server, ring, 0, exposedReason); err != nil {
 		return err
 	}
 	if ring.key == exposed {

@@ -73,6 +73,7 @@ func (k *Keeper) Probe(ctx context.Context, server *v1alpha1.TerdutServer, fresh
 // Bootstrapped condition. The accepted parameter is the result of Probe. If it is false, Ensure tries these ways to get
 // a key, in order:
 //   - Use the current or the previous key from the Secret.
+//   - Use the keys of the earlier database, in case the server has returned to it.
 //   - Bootstrap a new server, which returns the key of its first administrator. External servers are never
 //     bootstrapped.
 //   - Create a key with the administrator's key that the spec refers to.
@@ -123,11 +124,14 @@ func (k *Keeper) obtain(ctx context.Context, w *status.Writer, server *v1alpha1.
 	if err := k.refresh(ctx, server, ring); err != nil {
 		return err
 	}
-	if accepted, err := k.tryKnown(ctx, server, ring); accepted || err != nil {
+	if accepted, err := k.tryKnown(ctx, w, server, ring); accepted || err != nil {
 		return err
 	}
 	if ring.readOnly() {
 		return notWritable(ring)
+	}
+	if returned, err := k.tryEarlier(ctx, w, server, ring); returned || err != nil {
+		return err
 	}
 	if server.Spec.External == nil {
 		if done, err := k.bootstrap(ctx, w, server, ring); done || err != nil {
@@ -140,19 +144,50 @@ func (k *Keeper) obtain(ctx context.Context, w *status.Writer, server *v1alpha1.
 // tryKnown reports whether the server accepts the current or the previous key from the Secret. A server that was
 // restored from a backup may accept only the previous key. In that case, tryKnown stores the previous key as the
 // current one.
-func (k *Keeper) tryKnown(ctx context.Context, server *v1alpha1.TerdutServer, ring *keyring) (accepted bool, err error) {
-	if !ring.isFor(server) {
-		return false, nil
+func (k *Keeper) tryKnown(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) (bool, error) {
+	accepted, err := k.acceptedKey(ctx, server, &ring.database)
+	if accepted == "" || accepted == ring.key {
+		return accepted != "", err
 	}
-	if accepted, err = k.try(ctx, server, ring.key); err != nil || accepted {
-		return accepted, err
-	}
-	if accepted, err = k.try(ctx, server, ring.previous); err != nil || !accepted {
+	message := ring.fallBack(ring.name.Name)
+	if err = k.write(ctx, server, ring); err != nil {
 		return false, err
 	}
-	// Setting the source to Bootstrap causes the restored key to be rotated immediately.
-	ring.key, ring.id, ring.source = ring.previous, 0, sourceBootstrap
-	return true, k.write(ctx, server, ring)
+	w.Warning(v1alpha1.ReasonKeyRejected, "%s", message)
+	return true, nil
+}
+
+// acceptedKey returns the database's current key if the server accepts it, or else its previous key if the server
+// accepts that. It returns "" if the server accepts neither key, or if another host issued them.
+func (k *Keeper) acceptedKey(ctx context.Context, server *v1alpha1.TerdutServer, d *database) (string, error) {
+	if !d.isFor(server) {
+		return "", nil
+	}
+	for _, key := range []string{d.key, d.previous} {
+		switch accepted, err := k.try(ctx, server, key); {
+		case err != nil:
+			return "", err
+		case accepted:
+			return key, nil
+		}
+	}
+	return "", nil
+}
+
+// fallBack replaces a rejected key with the previous key, which is then due for rotation. It returns the message of the
+// Warning Event that reports this.
+func (d *database) fallBack(secret string) string {
+	d.key, d.id, d.source = d.previous, 0, sourcePrevious
+	used := "its previous key instead, which is still valid"
+	switch d.previousSource {
+	case sourceBootstrap:
+		d.source = sourceBootstrap
+		used = "the bootstrap key instead, which is still valid"
+	case "", sourcePrevious:
+		used += " and may be the bootstrap key"
+	}
+	return fmt.Sprintf("the server rejected the operator's key, so the operator used %s. If Secret %q has leaked, "+
+		"also revoke that key on the server", used, secret)
 }
 
 // fromAdministrator creates and stores a key for the operator, using the administrator's key that the spec refers to.
@@ -181,7 +216,17 @@ func (k *Keeper) fromAdministrator(ctx context.Context, w *status.Writer, server
 	if made == nil {
 		made = &apiKey{key: given, source: sourceProvided}
 	}
-	return k.replace(ctx, w, server, ring, &pendingKey{apiKey: *made})
+	next := &pendingKey{apiKey: *made, reason: v1alpha1.EventBootstrapped}
+	next.message = fmt.Sprintf("obtained an API key through %s, and stored it in Secret %q", field, ring.name.Name)
+	switch {
+	case !ring.isFor(server):
+		next.reason = v1alpha1.EventRotated
+		next.message = "the server's host has changed, so the operator " + next.message
+	case ring.key != "":
+		next.reason, next.isWarning = v1alpha1.ReasonKeyRejected, true
+		next.message = "the server rejected the operator's key, so the operator " + next.message
+	}
+	return k.replace(ctx, w, server, ring, next)
 }
 
 // bootstrap creates the first administrator of a new server and stores that user's API key, which the server returns
@@ -189,7 +234,11 @@ func (k *Keeper) fromAdministrator(ctx context.Context, w *status.Writer, server
 func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) (done bool, err error) {
 	first := ring.attempt == ""
 	if first {
-		ring.attempt, ring.issuer = k.Now().UTC().Format(time.RFC3339), terdut.Host(server)
+		ring.attempt = k.Now().UTC().Format(time.RFC3339)
+		// Stored keys must keep their issuer, or they would be sent to a host that did not issue them.
+		if ring.key == "" && ring.previous == "" {
+			ring.issuer = terdut.Host(server)
+		}
 		if err = k.write(ctx, server, ring); err != nil {
 			return false, err
 		}
@@ -202,6 +251,14 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 	administrator := terdutapi.BootstrapRequest{Username: v1alpha1.ManagedBy, Email: email}
 	result, err := api.Bootstrap(context.WithoutCancel(ctx), administrator)
 	var failure *terdutapi.Error
+	isUnreadable := errors.As(err, &failure) && failure.BootstrapAnswer() != nil
+	hadDatabase := ring.key != "" || server.Status.OperatorCredentialsSecretRef != nil
+	if hadDatabase && (err == nil || isUnreadable) {
+		w.Warning(v1alpha1.EventDatabaseChanged,
+			"the server is connected to an empty database, so its users, schedules and incidents are missing. The "+
+				"operator has bootstrapped it again, and recreates the teams with new webhook keys. If this is a "+
+				"mistake, correct spec.database or restore the data")
+	}
 	switch {
 	// If the very first attempt is rejected, the server had users before the operator contacted it. Record this, so
 	// that it is not mistaken for an earlier bootstrap whose response was lost.
@@ -210,7 +267,7 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 		return false, k.write(ctx, server, ring)
 	case errors.Is(err, terdutapi.ErrForbidden):
 		return false, nil
-	case errors.As(err, &failure) && failure.BootstrapAnswer() != nil:
+	case isUnreadable:
 		return false, k.replace(ctx, w, server, ring, &pendingKey{
 			apiKey: apiKey{source: sourceBootstrap}, response: string(failure.BootstrapAnswer()), problem: err.Error(),
 		})

@@ -1,7 +1,6 @@
 package operatorkey
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -32,6 +31,7 @@ type pendingKey struct {
 	grace    time.Duration
 	// reason and message describe the Event to record once the key has been stored.
 	reason, message string
+	isWarning       bool
 }
 
 // replace writes a new key to the Secret, and retries for up to secrets.WriteTimeout. The server returns a key only
@@ -89,37 +89,46 @@ func (k *Keeper) store(ctx context.Context, w *status.Writer, server *v1alpha1.T
 			k.pending.Delete(ring.name)
 			return k.revoke(ctx, server, ring.key, next.retire(k.Now()))
 		}
-		filled := ring.with(next, k.Now())
+		filled := ring.with(next, server, k.Now())
 		if err := k.write(ctx, server, &filled); err != nil {
 			return err
 		}
 		*ring = filled
 	}
 	k.pending.Delete(ring.name)
-	if next.reason != "" {
+	switch {
+	case next.isWarning:
+		w.Warning(next.reason, "%s", next.message)
+	case next.reason != "":
 		w.Event(next.reason, "%s", next.message)
 	}
 	return nil
 }
 
-// with returns a copy of the keyring in which the given new key is the current key, and the replaced key is the
-// previous key.
-func (r *keyring) with(next *pendingKey, now time.Time) keyring {
+// with returns a copy of the keyring in which the given new key is the current key. The replaced key becomes the
+// previous key, unless it belongs to another database.
+func (r *keyring) with(next *pendingKey, server *v1alpha1.TerdutServer, now time.Time) keyring {
 	out := *r
 	out.retiring = slices.Clone(r.retiring)
 	hostChanged := r.issuer != "" && r.issuer != next.issuer
 	switch {
 	// After a bootstrap or a change of host, the operator is talking to a different database. The IDs of the keys that
-	// await revocation would refer to unrelated keys there, so drop them.
+	// await revocation would refer to unrelated keys there, so they stay with the database that the server has left.
 	case next.source == sourceBootstrap || hostChanged:
-		out.retiring = nil
+		out.switchTo(&database{}, server, now)
+		if out.earlier.key != "" {
+			out.since = now.UTC().Format(time.RFC3339)
+		}
 	case next.rotation && r.id != 0 && r.source != sourceProvided:
 		out.retiring = append(out.retiring, r.retire(now.Add(next.grace)))
 	}
 	if next.rotation && next.grace == 0 {
 		out.endGrace(now)
 	}
-	out.apiKey, out.previous = next.apiKey, cmp.Or(r.key, r.previous)
+	if out.key != "" {
+		out.previous, out.previousSource = out.key, out.source
+	}
+	out.apiKey = next.apiKey
 	out.issuer, out.issued, out.rotated = next.issuer, now.UTC().Format(time.RFC3339), next.rotated
 	out.attempt, out.response, out.problem = "", next.response, next.problem
 	if next.source == sourceBootstrap {
@@ -129,10 +138,10 @@ func (r *keyring) with(next *pendingKey, now time.Time) keyring {
 }
 
 // endGrace ends the grace period of all replaced keys, so that they are due for revocation immediately.
-func (r *keyring) endGrace(now time.Time) {
-	for i := range r.retiring {
-		if r.retiring[i].RevokeAfter.After(now) {
-			r.retiring[i].RevokeAfter = metav1.NewTime(now.Truncate(time.Second))
+func (d *database) endGrace(now time.Time) {
+	for i := range d.retiring {
+		if d.retiring[i].RevokeAfter.After(now) {
+			d.retiring[i].RevokeAfter = metav1.NewTime(now.Truncate(time.Second))
 		}
 	}
 }

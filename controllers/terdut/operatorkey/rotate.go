@@ -19,6 +19,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
+// exposedReason explains the rotation of a key that was mirrored to a namespace.
+const exposedReason = "the previous key was copied to a namespace that must no longer have access"
+
 // rotate replaces the operator's API key if a rotation is due. That is the case right after the bootstrap, when the
 // `rotate` annotation changes, and when the key is older than spec.credentials.rotateAfter. The old key is revoked
 // later, by Mirror.
@@ -35,7 +38,7 @@ func (k *Keeper) rotate(ctx context.Context, w *status.Writer, server *v1alpha1.
 		return nil
 	}
 	var grace time.Duration
-	if c := server.Spec.Credentials; c != nil {
+	if c := server.Spec.Credentials; c != nil && ring.source != sourceExposed {
 		grace = secrets.GracePeriod(c.GracePeriod, 0)
 	}
 	return k.renew(ctx, w, server, ring, grace, reason)
@@ -58,8 +61,13 @@ func (k *Keeper) renew(
 // due returns the reason why the operator's key must be rotated now, or "" if no rotation is due. If the key will reach
 // its maximum age later, due schedules a reconcile for that time.
 func (k *Keeper) due(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) string {
-	if ring.source == sourceBootstrap {
+	switch ring.source {
+	case sourceBootstrap:
 		return "the operator cannot revoke the first administrator's key, so it switched to a key that it can rotate"
+	case sourcePrevious:
+		return "the operator had fallen back to its previous key, because the server rejected a newer one"
+	case sourceExposed:
+		return exposedReason
 	}
 	if token := v1alpha1.Token(server, v1alpha1.AnnotationRotate); token != "" && token != ring.rotated {
 		return "the rotate annotation requested a rotation"
@@ -129,6 +137,7 @@ func (k *Keeper) revoke(ctx context.Context, server *v1alpha1.TerdutServer, with
 // Release ends the operator's access to a server whose TerdutServer is being deleted. For an external server, it
 // revokes the key and deletes the Secret, provided that the operator created the key for that host and may modify the
 // Secret. For a server that the operator deploys, it keeps the key, because the database may outlive the TerdutServer.
+// The key of an earlier database is always kept.
 func (k *Keeper) Release(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
 	ring := parseKeyring(server, nil)
 	if err := k.refresh(ctx, server, ring); err != nil || ring.key == "" {
@@ -146,12 +155,14 @@ func (k *Keeper) Release(ctx context.Context, w *status.Writer, server *v1alpha1
 	if err := k.revoke(ctx, server, ring.key, ring.retire(k.Now())); err != nil && !errors.Is(err, terdutapi.ErrUnauthorized) {
 		return err
 	}
-	k.copies.Delete(ring.name)
-	if err := apply.Delete(ctx, k.Client, ring.live); err != nil {
-		return err
-	}
 	w.Event(v1alpha1.EventRevoked, "revoked the operator's key (ID %d)", ring.id)
-	return nil
+	if ring.earlier.key != "" {
+		w.Event(v1alpha1.EventKeyKept, "Secret %q is kept because it contains the operator's API key for %s",
+			ring.name.Name, ring.earlier.issuer)
+		return k.write(ctx, server, &keyring{name: ring.name, live: ring.live, database: ring.earlier})
+	}
+	k.copies.Delete(ring.name)
+	return apply.Delete(ctx, k.Client, ring.live)
 }
 
 // Forget discards the in-memory copy of the Secret and any unstored key for a deleted TerdutServer.

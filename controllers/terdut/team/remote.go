@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
@@ -52,10 +53,15 @@ func (k *kind) Store(s remote.State) {
 }
 
 // List returns the teams on the server that are relevant to this TerdutTeam: those with the ID in its status, with its
-// displayName, or with the temporary name under which it creates a team.
+// displayName, or with the temporary name under which it creates a team. A fresh list also updates the status if the
+// server has changed its database.
 func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	id, name, provisional := k.team.Status.TeamID, k.team.Spec.DisplayName, k.Provisional()
-	isRelevant := func(t *terdutapi.Team) bool { return t.ID == id || t.Name == name || t.Name == provisional }
+	earlierID := ptr.Deref(record.Earlier(k.team), v1alpha1.FormerObject{}).ID
+	isRelevant := func(t *terdutapi.Team) bool {
+		return t.ID == id || t.ID == earlierID || t.Name == name || t.Name == provisional
+	}
+	fresh = fresh || k.IsEarlierOutdated(ctx, k.at.Object)
 	// The finalizer is added before any write is sent to the server. Without the finalizer, there can be no team from
 	// an earlier request whose response was lost. A very recent list is then good enough, which saves one list request
 	// per team when many TerdutTeams are created together.
@@ -73,6 +79,14 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 		if isRelevant(&teams[i]) {
 			out = append(out, k.object(&teams[i]))
 		}
+	}
+	if err != nil || !fresh {
+		return out, err
+	}
+	returned, err := k.Follow(ctx, k.w, k.at.Object, k, out)
+	if returned {
+		// The cached lists for this ID may belong to a team in the other database.
+		k.at.ForgetTeam(k.team.Status.TeamID)
 	}
 	return out, err
 }

@@ -1,0 +1,172 @@
+package record
+
+import (
+	"context"
+	"slices"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+)
+
+// When a server is connected to an empty database, each resource replaces its lost object and overwrites its record.
+// The lost object is kept in status.earlier, in case the server returns to the earlier database. Package operatorkey
+// decides which database that is, and status.earlier follows its decision.
+
+// maxObjects is the maximum length of status.former and of status.earlier.objects.
+const maxObjects = 100
+
+// Earlier returns the object that a resource used in the server's earlier database. It returns nil if there is none, or
+// if the status was copied from another resource.
+func Earlier(resource Resource) *v1alpha1.FormerObject {
+	earlier := resource.RemoteStatus().Earlier
+	if earlier == nil || len(earlier.Objects) == 0 {
+		return nil
+	}
+	if last := &earlier.Objects[len(earlier.Objects)-1]; last.OwnerUID == resource.GetUID() {
+		return last
+	}
+	return nil
+}
+
+// IsEarlierOutdated reports whether status.earlier refers to a database that the operator no longer remembers, usually
+// because the server has returned to it. The caller must then bypass the cached lists and call [Recorder.Follow].
+func (r *Recorder) IsEarlierOutdated(ctx context.Context, server *v1alpha1.TerdutServer) bool {
+	if Earlier(r.Resource) == nil {
+		return false
+	}
+	database, err := terdut.EarlierDatabase(ctx, r.Cache, server)
+	return err != nil || database != r.Resource.RemoteStatus().Earlier.Database
+}
+
+// Follow updates a resource's records after the server has changed its database. The listed objects must come from a
+// fresh request.
+//
+// If the resource's object is lost, Follow remembers it in status.earlier. If the object in status.earlier is listed
+// again, it becomes the current object, and the result is true.
+func (r *Recorder) Follow(
+	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, k remote.Kind, listed []remote.Object,
+) (returned bool, err error) {
+	state := k.Load()
+	isPresent := state.IsListed(listed, k.Desired().Name)
+	if Earlier(r.Resource) == nil && (isPresent || len(objectsOf(r.Resource)) == 0) {
+		return false, nil
+	}
+	// The operator may have stored the key of the new database a moment ago, so do not use the cache.
+	database, err := terdut.EarlierDatabase(ctx, w.Live, server)
+	if err != nil {
+		return false, err
+	}
+	var regained *remote.Object
+	if !isPresent {
+		if regained, err = r.findEarlier(ctx, k, listed); err != nil {
+			return false, err
+		}
+	}
+	var before *v1alpha1.EarlierObjects
+	if Earlier(r.Resource) != nil {
+		before = r.Resource.RemoteStatus().Earlier
+	}
+	if before != nil && before.Database == database && regained == nil {
+		return false, nil
+	}
+	r.Resource.RemoteStatus().Earlier = nil
+	if !isPresent && (before == nil || before.Database != database) {
+		remember(r.Resource, database)
+	}
+	if regained != nil {
+		object := &remote.Record{ID: regained.ID, CreatedAt: regained.CreatedAt, Name: regained.Name}
+		state.Current = object
+		if regained.KeyLost {
+			// The object's key was rotated in the meantime, so replace the object without a grace period.
+			state = remote.State{Retiring: object, DeleteAfter: w.Now(), Rotated: state.Rotated}
+		}
+		k.Store(state)
+		w.Event(v1alpha1.EventAdopted, "%s %q (ID %d) is on the server again, because the server has returned to its "+
+			"earlier database", k.Desired().Noun, regained.Name, regained.ID)
+	}
+	r.discard(before)
+	if before == nil && r.Resource.RemoteStatus().Earlier == nil {
+		return false, nil
+	}
+	// Save the status now, because the caller is about to create a replacement or to use the regained object.
+	return regained != nil, w.Save(ctx)
+}
+
+// findEarlier returns the listed object that the resource used in the earlier database, unless another resource has
+// recorded it since. Both the ID and the creation time must be known and match, because every database hands out the
+// same IDs, and anyone can choose a name.
+func (r *Recorder) findEarlier(ctx context.Context, k remote.Kind, listed []remote.Object) (*remote.Object, error) {
+	earlier := Earlier(r.Resource)
+	if earlier == nil || earlier.CreatedAt == nil || earlier.Server != r.Place.Server {
+		return nil, nil
+	}
+	i := slices.IndexFunc(listed, func(o remote.Object) bool {
+		return o.ID == earlier.ID && !o.CreatedAt.IsZero() && remote.SameTime(o.CreatedAt, earlier.CreatedAt.Time)
+	})
+	if i < 0 {
+		return nil, nil
+	}
+	if holders, err := k.Holders(ctx, listed[i]); err != nil || len(holders) > 0 {
+		return nil, err
+	}
+	return &listed[i], nil
+}
+
+// discard schedules the deletion of a member's objects from the earlier database, other than the one that it uses now.
+// These are objects that were already waiting to be deleted, or that are in a team that the member has left since. An
+// object without a creation time is left alone, because its ID may belong to another object.
+func (r *Recorder) discard(earlier *v1alpha1.EarlierObjects) {
+	if _, isTeam := r.Resource.(*v1alpha1.TerdutTeam); isTeam || earlier == nil {
+		return
+	}
+	remoteStatus, current := r.Resource.RemoteStatus(), Of(r.Resource)
+	for _, o := range earlier.Objects {
+		isCurrent := current != nil && current.ID == o.ID && remote.SameTime(Time(current.CreatedAt), Time(o.CreatedAt))
+		if !isCurrent && o.CreatedAt != nil && len(remoteStatus.Former) < maxObjects {
+			remoteStatus.Former = append(remoteStatus.Former, o)
+		}
+	}
+}
+
+// RememberLost keeps the objects of a member whose team is lost in status.earlier, in memory only. It does nothing if
+// the member already remembers its objects in an earlier database.
+func RememberLost(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, member Resource) error {
+	if Earlier(member) != nil {
+		return nil
+	}
+	database, err := terdut.EarlierDatabase(ctx, w.Live, server)
+	remember(member, database)
+	return err
+}
+
+// remember copies a resource's records to status.earlier. It does nothing if the operator remembers no earlier database,
+// because the objects were then deleted on the server or lost in a restore.
+func remember(resource Resource, database string) {
+	if objects := objectsOf(resource); database != "" && len(objects) > 0 {
+		resource.RemoteStatus().Earlier = &v1alpha1.EarlierObjects{
+			Database: database, Objects: objects[max(0, len(objects)-maxObjects):],
+		}
+	}
+}
+
+// objectsOf returns all objects in a resource's status, with the current object last. It returns nil if the resource has
+// no current object.
+func objectsOf(resource Resource) []v1alpha1.FormerObject {
+	current := Of(resource)
+	if current == nil {
+		return nil
+	}
+	object := v1alpha1.FormerObject{Server: current.Server, TeamID: current.TeamID, OwnerUID: current.OwnerUID}
+	objects := slices.Clone(resource.RemoteStatus().Former)
+	if source, isSource := resource.(*v1alpha1.TerdutAlertSource); isSource {
+		for old := source.Status.Retiring; old != nil; old = old.Earlier {
+			retiring := object
+			retiring.ID, retiring.CreatedAt, retiring.DeleteAfter = old.ID, old.CreatedAt, new(old.DeleteAfter)
+			objects = append(objects, retiring)
+		}
+	}
+	object.ID, object.CreatedAt, object.Name = current.ID, current.CreatedAt, current.Name
+	return append(objects, object)
+}
