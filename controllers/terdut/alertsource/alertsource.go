@@ -201,12 +201,17 @@ func (m *member) Store(state remote.State) {
 	switch retiring := state.Retiring; {
 	case retiring == nil && sourceStatus.Retiring != nil:
 		sourceStatus.Retiring = sourceStatus.Retiring.Earlier
-	case retiring != nil && (sourceStatus.Retiring == nil || sourceStatus.Retiring.ID != retiring.ID):
+	case retiring != nil && !isSame(sourceStatus.Retiring, retiring):
 		sourceStatus.Retiring = &v1alpha1.RetiringIntegration{
 			ID: retiring.ID, CreatedAt: record.MetaTime(retiring.CreatedAt),
 			DeleteAfter: metav1.NewTime(state.DeleteAfter), Earlier: sourceStatus.Retiring,
 		}
 	}
+}
+
+// isSame reports whether two records identify the same integration. Their IDs alone may be from different databases.
+func isSame(stored *v1alpha1.RetiringIntegration, other *remote.Record) bool {
+	return stored != nil && stored.ID == other.ID && remote.SameTime(record.Time(stored.CreatedAt), other.CreatedAt)
 }
 
 // List returns the team's integrations. The integration whose key is in the alert source's Secret is marked as Ours,

@@ -108,8 +108,9 @@ func (m *member) restoreKey(ctx context.Context, secret *corev1.Secret, listed [
 	}
 	remembered := m.source.Status.Earlier
 	hasChanged := remembered == nil || remembered.Database != database
-	// Without creation times, the ID may belong to an integration in another database, so test the key instead.
-	isProven := !earlier.owner.CreatedAt.IsZero() && listed[i].CreatedAt != nil
+	// Without distinct creation times, the ID may belong to an integration in another database, so test the key instead.
+	createdAt := record.Created(listed[i].CreatedAt)
+	isProven := !earlier.owner.CreatedAt.IsZero() && !createdAt.IsZero() && !secrets.KeyOwnerOf(secret).Is(listed[i].ID, createdAt)
 	if !isProven && (!hasChanged || m.at.TryWebhook(ctx, earlier.address, earlier.key) == terdut.WebhookRejected) {
 		return secret, nil
 	}

@@ -1,15 +1,20 @@
 package operatorkey
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
 // The operator cannot tell a database that is lost from one that is only disconnected, for example by a wrong DSN. It
@@ -78,6 +83,28 @@ func (k *Keeper) tryEarlier(ctx context.Context, w *status.Writer, server *v1alp
 		"the server has returned to its earlier database, so the operator uses its key for that database again. Users, "+
 			"schedules and incidents that were created in the meantime remain in the other database")
 	return true, nil
+}
+
+// hasLostAllTeams reports whether the server has none of the teams that its TerdutTeams have recorded. That distinguishes
+// a different database, which someone else has bootstrapped, from a key that was merely revoked.
+func (k *Keeper) hasLostAllTeams(ctx context.Context, server *v1alpha1.TerdutServer, key string) (bool, error) {
+	teams, err := record.List(ctx, k.Client, &v1alpha1.TerdutTeam{})
+	teams = slices.DeleteFunc(teams, func(team *v1alpha1.TerdutTeam) bool {
+		return record.PlaceOf(team).ServerKey() != client.ObjectKeyFromObject(server)
+	})
+	if err != nil || len(teams) == 0 {
+		return false, err
+	}
+	api, err := k.Servers.With(ctx, server, key)
+	if err != nil {
+		return false, err
+	}
+	listed, err := api.ListTeams(ctx)
+	if err != nil {
+		return false, terdut.Explain(err, "list teams")
+	}
+	slices.SortFunc(listed, func(a, b terdutapi.Team) int { return cmp.Compare(a.ID, b.ID) })
+	return !slices.ContainsFunc(teams, func(team *v1alpha1.TerdutTeam) bool { return record.IsListed(record.Of(team), listed) }), nil
 }
 
 // exposeEarlier records that the keys of the earlier database are known to a namespace that must no longer have access.

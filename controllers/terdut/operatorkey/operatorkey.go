@@ -209,6 +209,10 @@ func (k *Keeper) fromAdministrator(ctx context.Context, w *status.Writer, server
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonKeyRejected,
 			"%s: the server rejects the key in Secret %q. Replace it with the API key of an administrator", field, ref.Name)
 	}
+	isOtherDatabase, err := k.hasLostAllTeams(ctx, server, given)
+	if err != nil {
+		return err
+	}
 	made, err := k.mint(ctx, w, server, given, ring.owner)
 	if err != nil {
 		return err
@@ -216,9 +220,13 @@ func (k *Keeper) fromAdministrator(ctx context.Context, w *status.Writer, server
 	if made == nil {
 		made = &apiKey{key: given, source: sourceProvided}
 	}
-	next := &pendingKey{apiKey: *made, reason: v1alpha1.EventBootstrapped}
+	next := &pendingKey{apiKey: *made, isOtherDatabase: isOtherDatabase, reason: v1alpha1.EventBootstrapped}
 	next.message = fmt.Sprintf("obtained an API key through %s, and stored it in Secret %q", field, ring.name.Name)
 	switch {
+	case isOtherDatabase:
+		next.reason, next.isWarning = v1alpha1.EventDatabaseChanged, true
+		next.message = "the server has none of its teams and does not know the operator's key, so its schedules and " +
+			"incidents are probably missing too. The operator " + next.message
 	case !ring.isFor(server):
 		next.reason = v1alpha1.EventRotated
 		next.message = "the server's host has changed, so the operator " + next.message

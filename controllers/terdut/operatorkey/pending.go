@@ -26,6 +26,8 @@ type pendingKey struct {
 	issuer, rotated string
 	// replaces is the key that the Secret contained when the new key was created.
 	replaces string
+	// isOtherDatabase is true if the server's data shows that the replaced key belongs to another database.
+	isOtherDatabase bool
 	// rotation is true if the replaced key still works. That key is then revoked after the grace period.
 	rotation bool
 	grace    time.Duration
@@ -114,7 +116,7 @@ func (r *keyring) with(next *pendingKey, server *v1alpha1.TerdutServer, now time
 	switch {
 	// After a bootstrap or a change of host, the operator is talking to a different database. The IDs of the keys that
 	// await revocation would refer to unrelated keys there, so they stay with the database that the server has left.
-	case next.source == sourceBootstrap || hostChanged:
+	case next.source == sourceBootstrap || hostChanged || next.isOtherDatabase:
 		out.switchTo(&database{}, server, now)
 		if out.earlier.key != "" {
 			out.since = now.UTC().Format(time.RFC3339)

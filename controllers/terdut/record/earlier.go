@@ -82,9 +82,13 @@ func (r *Recorder) Follow(
 			// The object's key was rotated in the meantime, so replace the object without a grace period.
 			state = remote.State{Retiring: object, DeleteAfter: w.Now(), Rotated: state.Rotated}
 		}
-		k.Store(state)
 		w.Event(v1alpha1.EventAdopted, "%s %q (ID %d) is on the server again, because the server has returned to its "+
 			"earlier database", k.Desired().Noun, regained.Name, regained.ID)
+	}
+	// Without creation times, an object that seems to be present may be one with the same ID in the other database. Store
+	// it again to record its team.
+	if isPresent || regained != nil {
+		k.Store(state)
 	}
 	r.discard(before)
 	if before == nil && r.Resource.RemoteStatus().Earlier == nil {
