@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/terduttest"
+	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
@@ -96,7 +97,8 @@ func TestObserveAndCopyToSource(t *testing.T) {
 	f.Expect(f.Remote.Calls("GET")).To(BeEmpty(), "a team without a policy costs no request between resyncs")
 	f.Now = f.Now.Add(24 * time.Hour)
 	f.Expect(observe()).To(ConsistOf(HaveField("Reason", v1alpha1.ReasonNobodyToPage)))
-	f.Expect(f.Remote.Calls("GET")).To(HaveLen(1), "a resync looks for a policy that was set on the server")
+	// In a real reconcile, the team's sync has already cached the list of teams.
+	f.Expect(f.Remote.Calls("GET")).To(ConsistOf(wire.ListTeams, wire.GetEscalation), "a resync looks for a policy that was set on the server")
 
 	applied := &facts{team: team}
 	rule("Ready", v1alpha1.ManagedBy)(applied)
