@@ -159,3 +159,15 @@ func TestReconciles(t *testing.T) {
 		})
 	}
 }
+
+func TestShutdownIsNoError(t *testing.T) {
+	g := NewWithT(t)
+	interrupted := logging.Reconciles(reconcile.Func(func(context.Context, reconcile.Request) (reconcile.Result, error) {
+		return reconcile.Result{}, context.Canceled
+	}))
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	g.Expect(interrupted.Reconcile(ctx, reconcile.Request{})).Error().To(MatchError(context.Canceled))
+	stop()
+	g.Expect(interrupted.Reconcile(ctx, reconcile.Request{})).Error().NotTo(HaveOccurred())
+}

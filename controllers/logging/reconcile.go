@@ -2,6 +2,7 @@ package logging
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -18,11 +19,11 @@ func Reconciles(next reconcile.Reconciler) reconcile.Reconciler {
 	return reconcile.Func(func(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 		log := logr.FromContextOrDiscard(ctx).V(debug)
 		if !log.Enabled() {
-			return next.Reconcile(ctx, request)
+			return run(ctx, next, request)
 		}
 		outcome := "Done"
 		started := time.Now()
-		result, err := next.Reconcile(context.WithValue(ctx, outcomeKey{}, &outcome), request)
+		result, err := run(context.WithValue(ctx, outcomeKey{}, &outcome), next, request)
 		duration := time.Since(started).Round(time.Microsecond)
 
 		requeue := "none"
@@ -36,6 +37,16 @@ func Reconciles(next reconcile.Reconciler) reconcile.Reconciler {
 		log.Info("Reconciled", "outcome", outcome, "duration", duration.String(), "requeue", requeue)
 		return result, err
 	})
+}
+
+// run calls a reconciler. It drops the error of a reconcile that the operator's shutdown has interrupted, because
+// controller-runtime would log it as a failure.
+func run(ctx context.Context, next reconcile.Reconciler, request reconcile.Request) (reconcile.Result, error) {
+	result, err := next.Reconcile(ctx, request)
+	if errors.Is(ctx.Err(), context.Canceled) && errors.Is(err, context.Canceled) {
+		return reconcile.Result{}, nil
+	}
+	return result, err
 }
 
 // SetOutcome sets the outcome that [Reconciles] logs for the current reconcile.

@@ -147,6 +147,8 @@ const (
 	EventOrphaned = "Orphaned"
 	// EventKeyKept reports that a TerdutServer was deleted, but the Secret with the operator's API key was kept.
 	EventKeyKept = "KeyKept"
+	// EventPagingRestored reports that the problem in a CannotPage condition has ended.
+	EventPagingRestored = "PagingRestored"
 	// EventDatabaseChanged on a TerdutServer reports that the server is connected to an empty database although it had
 	// data before, or that it has returned to its earlier database.
 	EventDatabaseChanged = "DatabaseChanged"

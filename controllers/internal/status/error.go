@@ -1,6 +1,7 @@
 package status
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
@@ -34,7 +36,8 @@ type Error struct {
 	// because the outage is reported in the conditions of the TerdutServer instead.
 	Outage bool
 	// After is the delay before the next reconcile. If it is zero, an error that has a cause and is not stalled is
-	// retried with backoff. Any other error is retried at the next resync, or earlier if a watch event arrives.
+	// retried with backoff, or after waitRetry if its reason describes a wait. Any other error is retried at the next
+	// resync, or earlier if a watch event arrives.
 	After time.Duration
 
 	cause error
@@ -131,6 +134,20 @@ func splitErrors(err error) (known []*Error, other error) {
 		return []*Error{one}, nil
 	}
 	return nil, err
+}
+
+// Log logs an error that does not end the reconcile. An expected wait is only logged at the debug level: a postponed
+// reconcile, a conflict, a shutdown, or an outage that the TerdutServer already reports.
+func Log(ctx context.Context, err error, message string, keysAndValues ...any) {
+	log := logf.FromContext(ctx)
+	_, isPostponed := errors.AsType[Later](err)
+	known, isKnown := errors.AsType[*Error](err)
+	isExpected := isKnown && (known.Outage || isWait(known.Reason))
+	if isPostponed || isExpected || apierrors.IsConflict(err) || errors.Is(err, context.Canceled) {
+		log.V(1).Info(message, append(keysAndValues, "wait", err.Error())...)
+		return
+	}
+	log.Error(err, message, keysAndValues...)
 }
 
 // IsStalled reports whether err contains an [Error] that needs manual intervention.

@@ -42,6 +42,9 @@ const (
 	degraded    = "Degraded"
 )
 
+// cannotPage is the type of the condition that reports that the alerts of a team reach nobody.
+const cannotPage = "CannotPage"
+
 const (
 	// stuckAfter is how long the deletion of a resource may be blocked before its Degraded condition reports the reason
 	// DeletionStuck.
@@ -49,6 +52,8 @@ const (
 	// outageRetry is the interval between retries while a terdut-server is unavailable. A watch also triggers a
 	// reconcile when the server recovers.
 	outageRetry = 30 * time.Second
+	// waitRetry is the interval between retries of an expected wait that has a cause and no delay of its own.
+	waitRetry = 30 * time.Second
 	// conflictRetry is the delay before a reconcile is retried after a conflict. It gives the cache time to catch up
 	// with the API server.
 	conflictRetry = 100 * time.Millisecond
@@ -260,6 +265,7 @@ func (w *Writer) Save(ctx context.Context) error {
 	case err != nil:
 		return fmt.Errorf("update the status: %w", err)
 	}
+	w.tellRecovery()
 	w.saved = clone(w.obj)
 	return nil
 }
@@ -273,13 +279,9 @@ func (w *Writer) SaveConditions(ctx context.Context, conditions ...metav1.Condit
 	}
 	before, _, _ := w.saved.StatusFields()
 	news := changes(*before, conditions)
-	if err := w.Save(ctx); err != nil {
-		return err
-	}
-	for _, c := range news {
-		w.tell(c)
-	}
-	return nil
+	err := w.Save(ctx)
+	w.tellSaved(news, err)
+	return err
 }
 
 // RequeueAfter schedules another reconcile after at most d. The shortest requested delay is used, with a minimum of one
@@ -426,17 +428,18 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), lateSaveTimeout)
 		defer cancel()
 	}
-	if err := w.Save(ctx); err != nil {
-		other = errors.Join(other, err)
-		news = nil
-	}
-	for _, c := range news {
-		w.tell(c)
+	saveErr := w.Save(ctx)
+	w.tellSaved(news, saveErr)
+	if saveErr != nil {
+		other = errors.Join(other, saveErr)
 	}
 	for _, e := range known {
 		switch {
 		case e.After > 0:
 			w.RequeueAfter(jitter(e.After))
+		// controller-runtime would log and count a returned error as a failure.
+		case e.cause != nil && isWait(e.Reason):
+			w.RequeueAfter(jitter(waitRetry))
 		case e.cause != nil && !e.Stalled:
 			other = errors.Join(other, e)
 		}

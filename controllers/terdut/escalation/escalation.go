@@ -5,6 +5,7 @@ package escalation
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -75,7 +76,7 @@ func (m *member) syncPolicy(ctx context.Context) error {
 		return err
 	}
 	_, differs, err := m.compare(ctx, m.w.Forced())
-	if err == nil && (differs || !record.HasPolicyOf(m.rule, m.at.Team)) {
+	if err == nil && (len(differs) > 0 || !record.HasPolicyOf(m.rule, m.at.Team)) {
 		return m.replace(ctx)
 	}
 	return err
@@ -97,25 +98,25 @@ func (m *member) checkPrecedence(ctx context.Context) error {
 	return err
 }
 
-// compare returns the escalation policy that the rule specifies, and reports whether the policy on the server differs
-// from it.
-func (m *member) compare(ctx context.Context, fresh bool) (desired terdutapi.EscalationPolicy, differs bool, err error) {
+// compare returns the escalation policy that the rule specifies, and the properties in which the policy on the server
+// differs from it.
+func (m *member) compare(ctx context.Context, fresh bool) (desired terdutapi.EscalationPolicy, differs []string, err error) {
 	desired, err = m.desiredPolicy(ctx, fresh)
 	// The user may have been created after the list of users was cached, so try again with a fresh list.
 	if !fresh && status.HasReason(err, v1alpha1.ReasonUserNotFound) {
 		desired, err = m.desiredPolicy(ctx, true)
 	}
 	if err != nil {
-		return desired, false, err
+		return desired, nil, err
 	}
 	observed, err := m.at.Policy(ctx, m.at.TeamID, fresh)
 	if err == nil && record.PlaceOf(m.rule) != m.Place {
 		err = checkReadable(observed)
 	}
 	if err != nil {
-		return desired, false, err
+		return desired, nil, err
 	}
-	return desired, len(terdut.PolicyDiff(&desired, observed)) > 0, nil
+	return desired, terdut.PolicyDiff(&desired, observed), nil
 }
 
 // desiredPolicy returns the escalation policy that the rule specifies. It only reads the server's users if the rule
@@ -153,7 +154,7 @@ func (m *member) replace(ctx context.Context) error {
 	before := m.rule.Status.Remote
 	team := &remote.Record{ID: m.at.TeamID, CreatedAt: record.Time(m.at.Team.CreatedAt), Name: m.rule.Spec.TeamRef.Name}
 	m.Store(remote.State{Current: team})
-	if err = m.w.Save(ctx); err != nil || !differs {
+	if err = m.w.Save(ctx); err != nil || len(differs) == 0 {
 		return err
 	}
 	err = m.at.SetPolicy(ctx, m.at.TeamID, desired)
@@ -165,7 +166,8 @@ func (m *member) replace(ctx context.Context) error {
 		return err
 	}
 	if m.w.IsApplied() {
-		m.w.Warning(v1alpha1.EventDriftCorrected, "restored the escalation policy, which had been changed on the server")
+		m.w.Warning(v1alpha1.EventDriftCorrected, "restored the escalation policy, which had been changed on the server: %s",
+			strings.Join(differs, ", "))
 	} else {
 		m.w.Event(v1alpha1.EventUpdated, "set the escalation policy of team %d", m.at.TeamID)
 	}

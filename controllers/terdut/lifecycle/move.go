@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
@@ -130,7 +129,7 @@ func (r *Reconciler[T]) expireFormer(ctx context.Context, w *status.Writer, reso
 			if err == nil {
 				continue
 			}
-			logf.FromContext(ctx).Error(err, "delete the object in the previous team", "server", former.Server, "team", former.TeamID)
+			status.Log(ctx, err, "delete the object in the previous team", "server", former.Server, "team", former.TeamID)
 			wait = formerRetry
 		}
 		w.RequeueAfter(wait)

@@ -158,7 +158,9 @@ func ruleState(rule *v1alpha1.TerdutEscalationRule) string {
 
 // sourceState summarizes the fields of a TerdutAlertSource that the TerdutTeam controller reads. It is used to filter
 // watch events.
-func sourceState(alerts *v1alpha1.TerdutAlertSource) string { return alerts.Spec.TeamRef.Name }
+func sourceState(alerts *v1alpha1.TerdutAlertSource) string {
+	return fmt.Sprint(alerts.Spec.TeamRef.Name, record.Ready(alerts).Reason == v1alpha1.ReasonKeyUnknown)
+}
 
 // serverState summarizes the fields of a TerdutServer that the controllers of teams, escalation rules, dead man's
 // switches and alert sources read. It is used to filter watch events.

@@ -28,6 +28,10 @@ type facts struct {
 	server *v1alpha1.TerdutServer
 	// hasSource is true if at least one TerdutAlertSource refers to the team.
 	hasSource bool
+	// hasNoWebhook is true if all of those alert sources have lost their integrations and cannot replace them.
+	hasNoWebhook bool
+	// isLost is true if the server no longer lists the team, and the operator could not recreate or regain it.
+	isLost bool
 	// rules contains the TerdutEscalationRules that refer to the team.
 	rules []*v1alpha1.TerdutEscalationRule
 	// ruleIsLeaving is true if an escalation rule's teamRef was changed to another team, and the rule has not yet
@@ -51,6 +55,10 @@ func condition(f *facts) *metav1.Condition {
 			"page anyone. Ask the owner of TerdutServer %s to set spec.notify.ntfyURL",
 			f.team.Name, record.ServerOf(f.team))
 		return new(status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonNobodyToPage, message))
+	case f.isLost:
+		return f.nobodyToPage("has lost its team on the server", "see its Synced condition")
+	case f.hasNoWebhook:
+		return f.nobodyToPage("has lost its webhooks", "see kubectl -n "+f.team.Namespace+" get terdutalertsources")
 	// An escalation rule is about to be reconciled. Keep the current condition for now, because the problem is only
 	// solved once the policy is on the server.
 	case f.isPending():

@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
 const (
@@ -29,9 +29,24 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 	f := &facts{team: team, server: at.Object}
 	members := record.InTeam(client.ObjectKeyFromObject(team))
 	sources, err := record.List(ctx, w.Client, &v1alpha1.TerdutAlertSource{}, members)
+	if err == nil && record.Of(team) == nil {
+		// The TerdutTeam has no team yet, but its sources may have webhooks from a TerdutTeam that it replaces.
+		f.isLost, err = areRejected(ctx, w.Client, at, sources)
+		f.hasSource = f.isLost
+		return f, err
+	}
 	f.hasSource = len(sources) > 0
 	if err != nil || !f.hasSource || LacksNtfy(f.server) {
 		return f, err
+	}
+	f.hasNoWebhook = !slices.ContainsFunc(sources, mayHaveWebhook)
+	teams, err := at.Teams(ctx, false)
+	if err != nil {
+		return nil, err
+	}
+	// The ID of a lost team may belong to another team by now, so do not read its policy.
+	if f.isLost = !record.IsListed(record.Of(team), teams); f.isLost {
+		return f, nil
 	}
 	f.rules, err = record.List(ctx, w.Client, &v1alpha1.TerdutEscalationRule{}, members)
 	if err != nil {
@@ -52,7 +67,7 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 		fresh := w.Forced() || (Current(team) == nil && !f.ruleIsLeaving)
 		f.policy, err = at.Policy(ctx, record.Of(team).ID, fresh)
 		if err != nil {
-			logf.FromContext(ctx).Error(err, "read the policy of the team")
+			status.Log(ctx, err, "read the policy of the team")
 			w.RequeueAfter(policyRetry)
 		}
 	}
@@ -60,6 +75,30 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 		return f, readUsers(ctx, w, f, at)
 	}
 	return f, nil
+}
+
+// areRejected reports whether the alert sources have published at least one webhook, and the server rejects all of them.
+func areRejected(ctx context.Context, cache client.Reader, at *terdut.Server, sources []*v1alpha1.TerdutAlertSource) (bool, error) {
+	rejected := false
+	for _, source := range sources {
+		if record.PlaceOf(source).ServerKey() != client.ObjectKeyFromObject(at.Object) {
+			continue
+		}
+		secret, err := secrets.Read(ctx, client.ObjectKey{Namespace: source.Namespace, Name: source.WebhookSecret()}, cache)
+		if secret == nil {
+			return false, err
+		}
+		if at.TryWebhook(ctx, string(secret.Data[v1alpha1.InternalURLKey]), secrets.Key(secret)) != terdut.WebhookRejected {
+			return false, nil
+		}
+		rejected = true
+	}
+	return rejected, nil
+}
+
+// mayHaveWebhook returns false if an alert source has lost its integration and cannot create another one.
+func mayHaveWebhook(source *v1alpha1.TerdutAlertSource) bool {
+	return record.Of(source) == nil || record.Ready(source).Reason != v1alpha1.ReasonKeyUnknown
 }
 
 // isRuleLeaving reports whether a team's escalation policy was set by a TerdutEscalationRule that now refers to another

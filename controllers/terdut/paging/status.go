@@ -3,14 +3,16 @@ package paging
 import (
 	"context"
 	"fmt"
+	"strings"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
@@ -21,20 +23,34 @@ import (
 // If there is no problem to report, it removes the condition from the team's status instead. If the inputs cannot be
 // read, it leaves the existing condition unchanged and requeues the team.
 func Observe(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) []metav1.Condition {
-	if record.Of(team) == nil {
-		return nil
-	}
 	f, err := read(ctx, w, team, at)
 	if err != nil {
-		logf.FromContext(ctx).Error(err, "find out whether the team has anybody to page")
+		status.Log(ctx, err, "find out whether the team has anybody to page")
 		w.RequeueAfter(policyRetry)
 		return nil
 	}
 	if c := condition(f); c != nil {
-		return []metav1.Condition{*c}
+		return []metav1.Condition{markStarting(w, f, *c)}
 	}
 	meta.RemoveStatusCondition(&team.Status.Conditions, v1alpha1.ConditionCannotPage)
 	return nil
+}
+
+// startGrace is how long a new TerdutTeam may lack a working escalation rule before that causes a Warning Event. A team,
+// its alert source and its rule are usually created one after the other.
+const startGrace = time.Minute
+
+// markStarting marks the CannotPage condition of a new team whose rule has not been applied yet as normal at first, so
+// that it is recorded as a Normal Event. The Warning follows if the condition remains after startGrace.
+func markStarting(w *status.Writer, f *facts, c metav1.Condition) metav1.Condition {
+	c.Message = strings.TrimSuffix(c.Message, phrase.NormalAtFirst)
+	left := f.team.CreationTimestamp.Add(startGrace).Sub(w.Now())
+	awaitsRule := !LacksNtfy(f.server) && !f.isLost && !f.hasNoWebhook && f.appliedRule() == nil
+	if c.Status == metav1.ConditionTrue && awaitsRule && left > 0 {
+		c.Message += phrase.NormalAtFirst
+		w.RequeueAfter(left)
+	}
+	return c
 }
 
 // ReportOutage reports whether a TerdutTeam's server is down or accepts none of the operator's API keys, and updates
