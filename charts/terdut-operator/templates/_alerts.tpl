@@ -57,10 +57,13 @@ alerts use $available instead, which selects all TerdutServers.
 {{- end }}
 {{- $up := list }}
 {{- $down := list }}
+{{- $wasDown := list }}
 {{- range $servers | default (list $available) }}
 {{- $up = append $up (printf "count(terdut_operator_condition_timestamp_seconds{%s,status=\"True\"})" .) }}
 {{- $down = append $down (printf "terdut_operator_condition_timestamp_seconds{%s,status!=\"True\"}" .) }}
+{{- $wasDown = append $wasDown (printf "last_over_time(%s[5m])" (last $down)) }}
 {{- end }}
+{{- $cannotPage := printf "%s,kind=\"TerdutTeam\",condition=\"CannotPage\",status=\"True\"" $job }}
 - alert: TerdutServerDown
   expr: >-
     time() - max by (namespace, name, reason) ({{ join " or " $down }}) > 5 * 60
@@ -68,6 +71,18 @@ alerts use $available instead, which selects all TerdutServers.
     severity: critical
   annotations:
     summary: {{ "on-call server {{ $labels.namespace }}/{{ $labels.name }} is down and cannot page anyone: {{ $labels.reason }}" | quote }}
+    runbook_url: {{ $reason | quote }}
+- alert: TerdutTeamCannotPage
+  # Excludes teams whose server is down while TerdutServerDown reports an outage, and for 5 minutes afterwards.
+  expr: >-
+    time() - max by (namespace, name, reason) (
+    terdut_operator_condition_timestamp_seconds{ {{- $cannotPage }},reason!="ServerDown"}
+    or (terdut_operator_condition_timestamp_seconds{ {{- $cannotPage }},reason="ServerDown"}
+    unless on () ({{ join " or " $wasDown }}))) > 15 * 60
+  labels:
+    severity: warning
+  annotations:
+    summary: {{ "TerdutTeam {{ $labels.namespace }}/{{ $labels.name }} has been unable to page anyone for {{ $value | humanizeDuration }}: {{ $labels.reason }}" | quote }}
     runbook_url: {{ $reason | quote }}
 - alert: TerdutWatchdog
   expr: >-

@@ -40,7 +40,8 @@ var reservedNames = strings.Fields(`
 	VolumeBackupFailed VolumeBackupNeedsRestart VolumeBackupTooOld VolumeFull VolumeNearlyFull
 	BackupStoreLost DatabaseArchivingFails DatabaseBackupTooOld DataLost NoBackupSinceFailover
 	RestoreDrillFailed RestoreDrillOverdue
-	TerdutOperatorDown TerdutReconcilesFail TerdutResourceNotReady TerdutServerDown TerdutWatchdog TerdutWatchFails
+	TerdutOperatorDown TerdutReconcilesFail TerdutResourceNotReady TerdutServerDown TerdutTeamCannotPage
+	TerdutWatchdog TerdutWatchFails
 	AppBudget75 AppBudget90 AppBudget100 AppCostsUnknown AppExpiresSoon`)
 
 // Alert contains the fields of a team's alert that the CRD schema cannot fully validate.

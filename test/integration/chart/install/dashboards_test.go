@@ -19,6 +19,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -83,8 +84,8 @@ func TestDashboards(t *testing.T) {
 	w.run("uninstall")
 }
 
-// problems creates a server that does not answer, an Application without pods, and an App without a class that ends soon and
-// has spent most of its budget.
+// problems creates a server that does not answer, a team that cannot page, an Application without pods, and an App without a
+// class that ends soon and has spent most of its budget.
 func (w *world) problems() []client.Object {
 	w.t.Helper()
 	about := metav1.ObjectMeta{Namespace: w.oncall, Name: "web"}
@@ -97,7 +98,10 @@ func (w *world) problems() []client.Object {
 	}}
 	app := idea("bot", "", "", &tendv1alpha1.Owner{User: "alice"})
 	app.Spec.Expiry = &metav1.Time{Time: time.Now().Add(7 * 24 * time.Hour)}
-	objects := []client.Object{server, application, app}
+	team := &v1alpha1.TerdutTeam{ObjectMeta: about, Spec: v1alpha1.TerdutTeamSpec{
+		ServerRef: v1alpha1.ServerRef{Name: "missing"}, DisplayName: "Web",
+	}}
+	objects := []client.Object{team, server, application, app}
 	for _, object := range objects {
 		w.Expect(admin.Create(w.t.Context(), object)).To(Succeed())
 	}
@@ -107,6 +111,15 @@ func (w *world) problems() []client.Object {
 		}
 		app.Status.CostStatus = &tendv1alpha1.CostStatus{State: tendv1alpha1.CostWarning90, Spent: "95", Limit: "100"}
 		return admin.Status().Update(w.t.Context(), app)
+	}).Should(Succeed())
+	w.Eventually(func() error {
+		if err := w.read(team); err != nil {
+			return err
+		}
+		meta.SetStatusCondition(&team.Status.Conditions, metav1.Condition{
+			Type: v1alpha1.ConditionCannotPage, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonNobodyToPage,
+		})
+		return admin.Status().Update(w.t.Context(), team)
 	}).Should(Succeed())
 	return objects
 }

@@ -40,3 +40,14 @@ tests:
       - expr: count by (alertname, namespace, name) (ALERTS{alertname=~"TerdutServerDown|TerdutWatchdog"})
         eval_time: 25m
         exp_samples: []
+
+  - name: a team's server is down, and TerdutServerDown does not monitor that server
+    interval: 1m
+    input_series:
+      - {series: 'terdut_operator_condition_timestamp_seconds{job="terdut-operator-metrics",kind="TerdutTeam",namespace="shop",name="orders",condition="CannotPage",status="True",reason="ServerDown"}', values: 0x20}
+      - {series: 'terdut_operator_condition_timestamp_seconds{job="terdut-operator-metrics",kind="TerdutServer",namespace="shop",name="terdut",condition="Available",status="False",reason="ScaledToZero"}', values: 0x20}
+    promql_expr_test:
+      - expr: count by (alertname, name) (ALERTS{alertname=~"TerdutServerDown|TerdutTeamCannotPage"})
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="TerdutTeamCannotPage",name="orders"}', value: 1}

@@ -45,6 +45,27 @@ tests:
               runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchdog
       - {alertname: TerdutWatchdog, eval_time: 14m}
 
+  - name: teams cannot page, and TerdutServerDown covers one of them until shortly after the server is back
+    interval: 1m
+    input_series:
+      - {series: 'terdut_operator_condition_timestamp_seconds{job="terdut-operator-metrics",kind="TerdutTeam",namespace="shop",name="payments",condition="CannotPage",status="True",reason="NobodyToPage"}', values: 0x30}
+      - {series: 'terdut_operator_condition_timestamp_seconds{job="terdut-operator-metrics",kind="TerdutTeam",namespace="shop",name="orders",condition="CannotPage",status="True",reason="ServerDown"}', values: 0x22 stale}
+      - {series: 'terdut_operator_condition_timestamp_seconds{job="terdut-operator-metrics",kind="TerdutTeam",namespace="shop",name="search",condition="CannotPage",status="False",reason="UnmanagedPolicy"}', values: 0x30}
+      - {series: 'terdut_operator_condition_timestamp_seconds{job="terdut-operator-metrics",kind="TerdutServer",namespace="oncall",name="terdut",condition="Available",status="Unknown",reason="ServerUnreachable"}', values: 0x20 stale}
+    alert_rule_test:
+      - {alertname: TerdutTeamCannotPage, eval_time: 15m}
+      - alertname: TerdutTeamCannotPage
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, name: payments, reason: NobodyToPage}
+            exp_annotations:
+              summary: "TerdutTeam shop/payments has been unable to page anyone for 16m 0s: NobodyToPage"
+              runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#nobodytopage
+    promql_expr_test:
+      - expr: count by (name) (ALERTS{alertname="TerdutTeamCannotPage"})
+        eval_time: 22m
+        exp_samples: [{labels: '{name="payments"}', value: 1}]
+
   - name: resources are not ready, seen by two replicas
     interval: 1m
     input_series:
