@@ -196,6 +196,10 @@ func (c *Client) SendAlerts(ctx context.Context, integrationKey string, webhook 
 	if strings.Trim(integrationKey, ".") == "" {
 		return fmt.Errorf("send alerts: %w: that is not the key of an integration", ErrBadArgument)
 	}
+	// A nil slice would be sent as null, which the API does not allow.
+	if webhook.Alerts == nil {
+		webhook.Alerts = []AlertmanagerAlert{}
+	}
 	return nothing(c.raw.ReceiveAlertmanager(ctx, integrationKey, webhook))
 }
 

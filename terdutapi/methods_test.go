@@ -47,3 +47,16 @@ func TestEachOperationHasItsMethod(t *testing.T) {
 		}
 	}
 }
+
+func TestSendAlertsWithoutAlerts(t *testing.T) {
+	server, key := exampleServer()
+	defer server.Close()
+	api := client(t, server.URL, terdutapi.WithAPIKey(key))
+	team, err := api.CreateTeam(t.Context(), "Payments")
+	check(err)
+	source, err := api.CreateIntegration(t.Context(), team.ID, terdutapi.CreateIntegrationRequest{Kind: terdutapi.KindAlertmanager, Name: "prod"})
+	check(err)
+	if err = api.SendAlerts(t.Context(), source.Key, terdutapi.AlertmanagerWebhook{GroupKey: "none", Status: terdutapi.AlertResolved}); err != nil {
+		t.Error(err)
+	}
+}

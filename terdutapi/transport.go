@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
@@ -181,13 +182,35 @@ func port(u *url.URL) string {
 }
 
 var (
-	// ErrCertificate is the cause of a [TransportError] if the server's TLS certificate is not trusted.
+	// ErrCertificate matches a [TransportError] if the server's TLS certificate is not trusted. Use [errors.As] to get
+	// the underlying error of package crypto/x509, such as [x509.UnknownAuthorityError].
 	ErrCertificate = errors.New("the server's certificate is not trusted for this host")
 
 	errTLS    = errors.New("the TLS handshake failed")
 	errClosed = errors.New("the connection was closed before the answer was complete")
 	errBroken = errors.New("the connection failed, or the answer is not HTTP")
 )
+
+// certificateError is the cause of a TransportError if the verification of the server's certificate has failed. Its text
+// does not quote the x509 error, which contains the current time and names that the server has chosen.
+type certificateError struct{ cause error }
+
+// Error implements error.
+func (e *certificateError) Error() string {
+	if invalid, ok := errors.AsType[x509.CertificateInvalidError](e.cause); ok && invalid.Reason == x509.Expired {
+		return "the server's certificate or its CA has expired or is not valid yet"
+	}
+	if _, ok := errors.AsType[x509.HostnameError](e.cause); ok {
+		return "the server's certificate is for a different host name"
+	}
+	if _, ok := errors.AsType[x509.UnknownAuthorityError](e.cause); ok {
+		return "the server's certificate is signed by an unknown authority"
+	}
+	return ErrCertificate.Error()
+}
+
+// Unwrap returns ErrCertificate and the x509 error.
+func (e *certificateError) Unwrap() []error { return []error{ErrCertificate, e.cause} }
 
 // transportError converts an error from net/http into a TransportError. The original error may quote the URL or the
 // response, which can contain a key, so it is replaced with a cause that contains neither.
@@ -207,7 +230,7 @@ func transportError(op operation, err error) *TransportError {
 	case errors.As(err, &dial) && dial.Op == "dial":
 		failure.cause, failure.Sent = dial, false
 	case errors.As(err, &cert):
-		failure.cause, failure.Sent = ErrCertificate, false
+		failure.cause, failure.Sent = &certificateError{cause: cert.Err}, false
 	case errors.Is(err, http.ErrSchemeMismatch), errors.As(err, &record), errors.As(err, &alert):
 		failure.cause, failure.Sent = errTLS, false
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():

@@ -72,7 +72,7 @@ func (p *plugin) checkServer() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&e.url, "url", "", "address of the terdut-server")
 	cmd.Flags().StringVar(&keyFile, "key-file", "", "file with the API key of an administrator")
-	cmd.Flags().StringVar(&caFile, "ca-file", "", "PEM file with the server's CA certificate")
+	addCAFlag(cmd, &caFile)
 	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask for confirmation")
 	return cmd
 }
@@ -151,6 +151,20 @@ func (e *endpoint) newCheck() (*servercheck.Check, error) {
 	case e.key == "":
 		return nil, errors.New("set " + keyVariable + " to the API key of an administrator, or use --key-file")
 	}
+	transport, err := e.transport()
+	if err != nil {
+		return nil, err
+	}
+	return servercheck.New(e.url, e.key, &http.Client{Transport: transport})
+}
+
+// addCAFlag adds the --ca-file flag to a command that connects to a terdut-server.
+func addCAFlag(cmd *cobra.Command, path *string) {
+	cmd.Flags().StringVar(path, "ca-file", "", "PEM file with the server's CA certificate")
+}
+
+// transport returns an HTTP transport that trusts the endpoint's CA certificate, or the system's if it has none.
+func (e *endpoint) transport() (*http.Transport, error) {
 	transport := http.DefaultTransport.(*http.Transport).Clone()
 	if e.ca != "" {
 		transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
@@ -158,7 +172,18 @@ func (e *endpoint) newCheck() (*servercheck.Check, error) {
 			return nil, errors.New("the CA certificate is not in PEM format. Check --ca-file or external.caSecretRef")
 		}
 	}
-	return servercheck.New(e.url, e.key, &http.Client{Transport: transport})
+	return transport, nil
+}
+
+// explainCertificate adds advice to the error for a server certificate that was rejected.
+func explainCertificate(err error) error {
+	if _, isUnknown := errors.AsType[x509.UnknownAuthorityError](err); isUnknown {
+		return fmt.Errorf("%w: pass the certificate of that authority with --ca-file", err)
+	}
+	if _, isWrongHost := errors.AsType[x509.HostnameError](err); isWrongHost {
+		return fmt.Errorf("%w: check --url, or add its host name to the certificate", err)
+	}
+	return fmt.Errorf("%w: replace the certificate", err)
 }
 
 // confirm asks the user for confirmation before the administrator's API key is sent to the server.
@@ -189,7 +214,7 @@ func (p *plugin) runCheck(cmd *cobra.Command, check *servercheck.Check, e *endpo
 	case errors.Is(err, context.Canceled):
 		err = errors.New("interrupted")
 	case errors.Is(err, terdutapi.ErrCertificate):
-		err = fmt.Errorf("%w: use --ca-file", err)
+		err = explainCertificate(err)
 	case errors.Is(err, terdutapi.ErrNoAnswer):
 		err = fmt.Errorf("%w: %s", err, e.advice)
 	}

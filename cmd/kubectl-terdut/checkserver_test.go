@@ -60,7 +60,7 @@ func TestCheckServerByURL(t *testing.T) {
 		{trusted + " --key-file " + adminKey, "y", "read --key-file: no such file"},
 		{trusted + " --key-file " + file(""), "y", "the file is empty"},
 		{trusted + " --key-file " + file("two words"), "y", "spaces"},
-		{address + withKey, "y", "not trusted for this host: use --ca-file"},
+		{address + withKey, "y", "unknown authority: pass the certificate of that authority with --ca-file"},
 		{address + withKey + " --ca-file " + file("text"), "y", "not in PEM"},
 	} {
 		g.Expect(run(c.args, c.input)).Error().To(gomega.MatchError(gomega.ContainSubstring(c.want)))

@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/export"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -19,7 +20,7 @@ import (
 const keyVariable = "TERDUT_API_KEY"
 
 func (p *plugin) export() *cobra.Command {
-	var address, server string
+	var address, server, caFile string
 	cmd := &cobra.Command{
 		Use: "export --url URL --server [namespace/]name", Args: noArguments("specify the server with --url and --server"),
 		Short: "Export the teams of an existing terdut-server as manifests",
@@ -36,11 +37,24 @@ func (p *plugin) export() *cobra.Command {
 			if key == "" {
 				return errors.New("set " + keyVariable + " to the API key of an administrator")
 			}
+			e := &endpoint{}
+			if err := readFlagFile("--ca-file", caFile, &e.ca); err != nil {
+				return err
+			}
+			transport, err := e.transport()
+			if err != nil {
+				return err
+			}
+			checkCommand := "kubectl terdut check-server --url " + terminal.Quote(address)
+			if caFile != "" {
+				checkCommand += " --ca-file " + terminal.Quote(caFile)
+			}
 			p.waitFor(address)
 			serverNamespace, serverName := path.Split(server)
 			exporter, err := export.New(export.Options{
 				URL:       address,
 				APIKey:    key,
+				Transport: transport,
 				Server:    v1alpha1.ServerRef{Namespace: strings.TrimSuffix(serverNamespace, "/"), Name: serverName},
 				Namespace: cmp.Or(p.overrides.Context.Namespace, "default"),
 			})
@@ -49,15 +63,18 @@ func (p *plugin) export() *cobra.Command {
 			}
 			result, err := exporter.Run(cmd.Context())
 			if errors.Is(err, terdutapi.ErrRouteMissing) || errors.Is(err, terdutapi.ErrUnexpectedAnswer) {
-				return fmt.Errorf("%w. If --url is correct, check how the server differs from the expected API with "+
-					"kubectl terdut check-server --url %s", err, address)
+				return fmt.Errorf("%w. If --url is correct, check how the server differs from the expected API with %s",
+					err, checkCommand)
+			}
+			if errors.Is(err, terdutapi.ErrCertificate) {
+				return explainCertificate(err)
 			}
 			if err != nil {
 				return fmt.Errorf("%w: check --url and %s", err, keyVariable)
 			}
 			p.stopWaiting()
 			p.warn("if the server's API differs from what the operator expects, adopting its teams can erase their " +
-				"OIDC groups and timeouts. Before you apply the manifests, run kubectl terdut check-server --url " + address)
+				"OIDC groups and timeouts. Before you apply the manifests, run " + checkCommand)
 			if p.overrides.Context.Namespace == "" {
 				p.warn("the manifests use the namespace \"default\". Use --namespace to choose a different one")
 			}
@@ -72,6 +89,7 @@ func (p *plugin) export() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&address, "url", "", "address of the terdut-server")
 	cmd.Flags().StringVar(&server, "server", "", "the TerdutServer that the manifests refer to")
+	addCAFlag(cmd, &caFile)
 	// Marking the flags cannot fail, because both exist.
 	_ = errors.Join(cmd.MarkFlagRequired("url"), cmd.MarkFlagRequired("server"))
 	return cmd

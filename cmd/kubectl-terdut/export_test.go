@@ -1,9 +1,13 @@
 package main
 
 import (
+	"encoding/pem"
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"slices"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -76,4 +80,48 @@ func TestExportNamesTheCheckForAnUnexpectedAnswer(t *testing.T) {
 	server.SetFault(refserver.On(wire.ListDeadmanSwitches, respondWith(`[{"id": 1, "other": "watchdog"}]`)))
 	_, _, err := execute("export --server terdut --url " + address)
 	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("differs from the expected API with kubectl terdut check-server")))
+}
+
+func TestExportWithAPrivateCA(t *testing.T) {
+	g := NewWithT(t)
+	server, _ := serverToExport(t)
+	secure := httptest.NewTLSServer(server)
+	defer secure.Close()
+	command := "export --server terdut --url " + secure.URL
+	_, _, err := execute(command)
+	g.Expect(err).To(MatchError(MatchRegexp("unknown authority.*--ca-file$")))
+
+	file := filepath.Join(t.TempDir(), "ca$1.crt")
+	g.Expect(os.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: secure.Certificate().Raw}), 0o600)).To(Succeed())
+	stdout, stderr, err := execute(command + " --ca-file " + file)
+	g.Expect(stdout, err).To(ContainSubstring("kind: TerdutTeam"))
+	g.Expect(stderr).To(ContainSubstring("check-server --url %s --ca-file '%s'", secure.URL, file))
+}
+
+func TestExportNamesWhatItOmitsAndWhatWouldBeRejected(t *testing.T) {
+	g, ctx := NewWithT(t), t.Context()
+	server, address := serverToExport(t)
+	_, stderr, err := execute("export --server terdut --url " + address)
+	g.Expect(stderr, err).NotTo(Or(ContainSubstring("will reject"), ContainSubstring("was not exported")))
+
+	api, team := server.Admin(), server.Teams()[0].ID
+	level := terdutapi.EscalationLevel{Timeout: "5m", Targets: slices.Repeat([]terdutapi.EscalationTarget{{Kind: terdutapi.TargetOnCall}}, 25)}
+	reserved := terdutapi.DeadmanSwitchRequest{Name: "new-20240101", Matcher: "a=b", Timeout: "15m", Severity: "warning"}
+	g.Expect(api.PutEscalation(ctx, team, terdutapi.EscalationPolicy{Levels: []terdutapi.EscalationLevel{level}})).NotTo(BeNil())
+	g.Expect(api.CreateDeadmanSwitch(ctx, team, reserved)).NotTo(BeNil())
+	g.Expect(api.CreateIntegration(ctx, team, terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: "retired-7"})).NotTo(BeNil())
+	g.Expect(api.CreateTeam(ctx, "retired-2024")).NotTo(BeNil())
+
+	stdout, stderr, err := execute("export --server terdut --url " + address)
+	g.Expect(stdout, err).To(ContainSubstring("kind: TerdutEscalationRule"))
+	g.Expect(stderr).To(And(
+		MatchRegexp(`reject TerdutEscalationRule default/payments.*spec.levels\[0\].targets`),
+		ContainSubstring(`team "retired-2024"`),
+		ContainSubstring(`switch "new-20240101"`),
+		ContainSubstring(`integration "retired-7"`),
+	))
+
+	server.SetFault(refserver.On(wire.GetEscalation, respondWith(`{"repeat_count": 0, "fallback_topic": "all", "levels": []}`)))
+	_, stderr, err = execute("export --server terdut --url " + address)
+	g.Expect(stderr, err).To(MatchRegexp("fallback topic .* team payments"))
 }

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"crypto/x509"
 	"errors"
 	"net"
 	"net/http"
@@ -40,13 +41,28 @@ func explainNoResponse(err error, doing string) *status.Error {
 			doing, blocked).Because(err)
 	case errors.Is(err, terdutapi.ErrCertificate):
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
-			"cannot %s because the server's certificate is not trusted. Set spec.external.caSecretRef of the "+
-				"TerdutServer to a Secret with the CA certificate, or correct the server's certificate", doing).Because(err)
+			"cannot %s because %s", doing, certificateProblem(err)).Because(err)
 	}
 	e := status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
 		"the server is not responding: %s", noResponseCause(err)).Because(err)
 	e.Outage = true
 	return e
+}
+
+// certificateProblem describes why the server's certificate was rejected, and what to do about it.
+func certificateProblem(err error) string {
+	if invalid, ok := errors.AsType[x509.CertificateInvalidError](err); ok && invalid.Reason == x509.Expired {
+		return "the server's certificate or its CA has expired or is not valid yet. Renew the certificate"
+	}
+	if _, ok := errors.AsType[x509.HostnameError](err); ok {
+		return "the server's certificate is for a different host name. Correct spec.external.url of the TerdutServer, " +
+			"or add its host name to the certificate"
+	}
+	if _, ok := errors.AsType[x509.UnknownAuthorityError](err); ok {
+		return "the server's certificate is signed by an unknown authority. Set spec.external.caSecretRef of the " +
+			"TerdutServer to a Secret with the CA certificate"
+	}
+	return "the server's certificate is not trusted. Correct the certificate, or spec.external.caSecretRef of the TerdutServer"
 }
 
 // noResponseCause describes why a request received no response. The description omits ports and addresses, because they

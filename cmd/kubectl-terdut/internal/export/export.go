@@ -15,9 +15,12 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/admission"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -28,6 +31,8 @@ type Options struct {
 	URL string
 	// APIKey is the API key of an administrator of the terdut-server.
 	APIKey string
+	// Transport sends the requests. Defaults to http.DefaultTransport.
+	Transport http.RoundTripper
 	// Server is the TerdutServer resource that the exported teams refer to.
 	Server v1alpha1.ServerRef
 	// Namespace is the namespace of the exported resources.
@@ -57,13 +62,15 @@ type Exporter struct {
 	recorder *responseRecorder
 	// unknown lists the properties in the server's responses that the OpenAPI description does not declare.
 	unknown []string
+	// skipped contains a warning for each object that was left out although it could be read.
+	skipped []string
 	// unread joins an error for each object that was left out because one of its values could not be read.
 	unread error
 }
 
 // New returns an Exporter. It returns an error if the URL is malformed. It does not contact the server.
 func New(options Options) (*Exporter, error) {
-	recorder := &responseRecorder{}
+	recorder := &responseRecorder{next: cmp.Or(options.Transport, http.DefaultTransport)}
 	clientOptions := []terdutapi.ClientOption{
 		terdutapi.WithAPIKey(options.APIKey), terdutapi.WithHTTPClient(&http.Client{Transport: recorder}),
 	}
@@ -82,7 +89,40 @@ func (e *Exporter) Run(ctx context.Context) (*Result, error) {
 	if err := e.teams(ctx); err != nil {
 		return nil, err
 	}
-	return &Result{Objects: e.out, Warnings: e.warnings(), Incomplete: e.unread}, nil
+	rejections, err := e.rejections(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return &Result{Objects: e.out, Warnings: slices.Concat(e.warnings(), e.skipped, rejections), Incomplete: e.unread}, nil
+}
+
+// rejections returns a warning for each value in the exported resources that their CRDs would reject. The resources
+// are exported anyway, so that the user can correct them.
+func (e *Exporter) rejections(ctx context.Context) ([]string, error) {
+	var out []string
+	for _, o := range e.out {
+		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
+		if err != nil {
+			return nil, err
+		}
+		delete(fields, "status")
+		key := resource.Key(o.GetObjectKind().GroupVersionKind().Kind, o.GetNamespace(), o.GetName())
+		for _, invalid := range admission.Admit(ctx, &unstructured.Unstructured{Object: fields}) {
+			out = append(out, fmt.Sprintf("the cluster will reject %s until you correct it: %s", key, admission.Describe(invalid)))
+		}
+	}
+	return out, nil
+}
+
+// skipsReserved reports whether an object has one of the temporary names that the operator uses, and records a warning
+// in that case. The CRDs do not allow these names.
+func (e *Exporter) skipsReserved(name, object string) bool {
+	if !transient.MatchString(name) {
+		return false
+	}
+	e.skipped = append(e.skipped, object+" was not exported, because its name is reserved for objects that the operator is "+
+		"creating or retiring. If it is yours, rename it on the server and export again")
+	return true
 }
 
 // teams exports the teams on the terdut-server, together with the objects that belong to them. It skips teams that the
@@ -101,7 +141,7 @@ func (e *Exporter) teams(ctx context.Context) error {
 		e.usernames[user.ID] = user.Username
 	}
 	for _, team := range teams {
-		if transient.MatchString(team.Name) {
+		if e.skipsReserved(team.Name, fmt.Sprintf("the team %q, with everything in it,", team.Name)) {
 			continue
 		}
 		t := &v1alpha1.TerdutTeam{Spec: v1alpha1.TerdutTeamSpec{
@@ -134,6 +174,10 @@ func (e *Exporter) escalation(ctx context.Context, id int64, team v1alpha1.Local
 		return nil
 	}
 	if len(policy.Levels) == 0 {
+		if policy.FallbackTopic != "" || policy.RepeatCount != 0 {
+			e.skipped = append(e.skipped, fmt.Sprintf("the fallback topic and the repeat count of team %s were not exported, "+
+				"because its escalation policy has no levels", team.Name))
+		}
 		return nil
 	}
 	r := &v1alpha1.TerdutEscalationRule{Spec: v1alpha1.TerdutEscalationRuleSpec{
@@ -170,7 +214,7 @@ func (e *Exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) e
 	}
 	e.inspect("ListDeadmanSwitches")
 	for _, from := range switches {
-		if transient.MatchString(from.Name) {
+		if e.skipsReserved(from.Name, fmt.Sprintf("the dead man's switch %q of team %s", from.Name, team.Name)) {
 			continue
 		}
 		s := &v1alpha1.TerdutDeadmanSwitch{Spec: v1alpha1.TerdutDeadmanSwitchSpec{
@@ -189,7 +233,7 @@ func (e *Exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) e
 	}
 	e.inspect("ListIntegrations")
 	for _, from := range integrations {
-		if transient.MatchString(from.Name) {
+		if e.skipsReserved(from.Name, fmt.Sprintf("the integration %q of team %s", from.Name, team.Name)) {
 			continue
 		}
 		if from.Kind == "" {
@@ -212,7 +256,9 @@ func (e *Exporter) warnings() []string {
 	if len(e.out) > 0 {
 		out = append(out, "the manifests set deletionPolicy: Orphan, so deleting a resource leaves its object active "+
 			"on the server. To have the object deleted too, remove the deletionPolicy lines once all resources are "+
-			"Ready")
+			"Ready",
+			"users, team members, on-call schedules, API keys and incidents have no custom resources, so they are not "+
+				"exported. They remain on the server")
 	}
 	if len(e.unknown) > 0 {
 		out = append(out, fmt.Sprintf("the server returned properties that this plugin version does not recognize: "+

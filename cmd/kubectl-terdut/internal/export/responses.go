@@ -17,11 +17,14 @@ import (
 // encoding/json ignores unknown properties and leaves missing ones empty.
 
 // responseRecorder is an HTTP transport that keeps a copy of the most recent response body.
-type responseRecorder struct{ body bytes.Buffer }
+type responseRecorder struct {
+	next http.RoundTripper
+	body bytes.Buffer
+}
 
 // RoundTrip implements http.RoundTripper.
 func (r *responseRecorder) RoundTrip(req *http.Request) (*http.Response, error) {
-	resp, err := http.DefaultTransport.RoundTrip(req)
+	resp, err := r.next.RoundTrip(req)
 	if err != nil {
 		return nil, err
 	}

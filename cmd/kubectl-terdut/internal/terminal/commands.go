@@ -22,10 +22,15 @@ func (f Flags) With(name, value string) Flags {
 	if value == "" {
 		return f
 	}
-	if !plainWord.MatchString(value) {
-		value = "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
+	return append(f, "--"+name+"="+Quote(value))
+}
+
+// Quote returns a value in the form in which a shell reads it as one word.
+func Quote(value string) string {
+	if plainWord.MatchString(value) {
+		return value
 	}
-	return append(f, "--"+name+"="+value)
+	return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
 }
 
 // AddTo inserts the flags into each kubectl command in a message.
