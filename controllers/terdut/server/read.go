@@ -118,7 +118,7 @@ func (r reader) hashSecrets(ctx context.Context, server *v1alpha1.TerdutServer, 
 			secrets[use.Secret] = secret
 		}
 		value := secret.Data[use.Key]
-		if err := use.check(server.Namespace, secret.Name != "", value); err != nil {
+		if err := use.check(secret.Name != "", value); err != nil {
 			return err
 		}
 		entry := fmt.Sprintf("%s/%s=%d:%s;", use.Secret, use.Key, len(value), value)
@@ -141,7 +141,7 @@ func (r reader) hashSecrets(ctx context.Context, server *v1alpha1.TerdutServer, 
 
 // check returns a status error if a required Secret or key is missing, or if the value has surrounding whitespace that
 // is not allowed.
-func (u *secretUse) check(namespace string, exists bool, value []byte) error {
+func (u *secretUse) check(exists bool, value []byte) error {
 	switch {
 	case u.optional:
 		return nil
@@ -159,11 +159,9 @@ func (u *secretUse) check(namespace string, exists bool, value []byte) error {
 		return status.Waiting(u.condition, v1alpha1.ReasonSecretKeyMissing, "%s: Secret %q has no key %q: add it", u.field, u.Secret, u.Key)
 	case u.trimmed && len(bytes.TrimSpace(value)) != len(value):
 		return status.Stalled(u.condition, v1alpha1.ReasonInvalid,
-			`%[1]s: the value of %[3]q in Secret %[2]q has leading or trailing whitespace, so it would be rejected. `+
-				`Correct the value in the Secret's manifest or, if there is no manifest, run: `+
-				`kubectl -n %[4]s patch secret %[2]s -p "{\"stringData\":{\"%[3]s\":`+
-				`\"$(kubectl -n %[4]s get secret %[2]s -o jsonpath='{.data.%[3]s}' | base64 -d | tr -d '[:space:]')\"}}"`,
-			u.field, u.Secret, u.Key, namespace)
+			"%s: the value of %q in Secret %q has leading or trailing whitespace, so it would be rejected. Store the "+
+				"value without the whitespace, such as a final newline",
+			u.field, u.Key, u.Secret)
 	}
 	return nil
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	. "github.com/onsi/gomega"
+
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
@@ -24,4 +26,10 @@ func TestReadStalls(t *testing.T) {
 			t.Errorf("got %v, want Stalled with %q", err, hint)
 		}
 	}
+}
+
+func TestWhitespaceAdviceHasNoCommand(t *testing.T) {
+	use := secretUse{SecretKey: SecretKey{Secret: "ntfy", Key: "token.txt"}, trimmed: true}
+	err := use.check(true, []byte("tk_1\n"))
+	NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring(`"token.txt" in Secret "ntfy"`), Not(ContainSubstring("kubectl")))))
 }
