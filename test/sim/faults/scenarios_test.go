@@ -27,7 +27,7 @@ func (s steps) and(more ...step) steps { return slices.Concat(s, more) }
 func scenarios() []scenario {
 	return slices.Concat(servers(), databases(), bootstraps(), keys(), keySettings(), revocations(), teams(), credentialModes(), consents(), edits(), names(), claims(),
 		moves(), handovers(), pagers(),
-		restores(), deletions(), orphans(), applications(), neighbours(), restarts(), replicas(), dataServices(), isolations(),
+		restores(), detours(), deletions(), orphans(), applications(), neighbours(), restarts(), replicas(), dataServices(), isolations(),
 		routes(),
 		migrations(), migrationAttempts(), reverts(), corrections(),
 		rollouts(), rollbacks(), processes(), runs(), otherOperators(), volumes(), losses(), sandboxes(),

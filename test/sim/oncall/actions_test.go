@@ -38,6 +38,8 @@ var actions = map[string]func(r *run, args []string){
 	"backup":    (*run).scheduleBackup,
 	"restore":   (*run).restoreBackup,
 	"empty":     func(r *run, _ []string) { r.restore([]byte("{}")) },
+	"detour":    (*run).startDetour,
+	"return":    (*run).endDetour,
 	"downgrade": func(r *run, _ []string) { r.server.SetCapabilities(refserver.Capabilities{Me: true}) }, // no created_at
 
 	// Faults, and time.

@@ -33,6 +33,10 @@ func (r *run) judge() {
 	for _, source := range all[v1alpha1.TerdutAlertSource](r, sourceKind) {
 		r.checkSource(source)
 	}
+	for _, team := range all[v1alpha1.TerdutTeam](r, teamKind) {
+		r.checkAnnounced(team)
+	}
+	r.checkReturned()
 	r.checkSwitches()
 	must(r.server.Restore(before))
 }
@@ -117,6 +121,32 @@ func (r *run) checkSource(source *v1alpha1.TerdutAlertSource) {
 			return
 		}
 		r.checkPages(team)
+	}
+}
+
+// checkAnnounced checks that a team whose alerts reach nobody reports this in a condition and with a Warning. Unlike the
+// other checks, it accepts no other condition as an excuse.
+func (r *run) checkAnnounced(team *v1alpha1.TerdutTeam) {
+	r.pages = nil
+	posted := 0
+	for _, source := range all[v1alpha1.TerdutAlertSource](r, sourceKind) {
+		secret := view[corev1.Secret](r, "Secret", source.WebhookSecret())
+		isMember := source.Spec.TeamRef.Name == team.Name && source.DeletionTimestamp == nil
+		if isMember && secret != nil && len(secret.Data[v1alpha1.KeyKey]) > 0 {
+			r.post(string(secret.Data[v1alpha1.InternalURLKey]), map[string]string{"alertname": "Announced " + source.Name})
+			posted++
+		}
+	}
+	if posted == 0 || len(r.pages) > 0 || team.DeletionTimestamp != nil {
+		return
+	}
+	c := conditionOf(team, v1alpha1.ConditionCannotPage)
+	isLockedOut := c.Status == metav1.ConditionUnknown && c.Reason == v1alpha1.ReasonOperatorKeyRejected
+	switch {
+	case c.Status != metav1.ConditionTrue && !isLockedOut:
+		r.breaks("4 a team that pages nobody does not say so"+r.circumstance(), "team %s has CannotPage %q", team.Name, c.Status)
+	case !r.seen.warned[team.Name+" "+c.Reason]:
+		r.breaks("4 a team that pages nobody has no Warning", "team %s has the reason %s", team.Name, c.Reason)
 	}
 }
 

@@ -3,6 +3,7 @@ package oncall
 import (
 	"cmp"
 	"maps"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,12 +21,14 @@ type observations struct {
 	// worked has the sources that were Ready with their current spec, in their current TerdutTeam, unless people have since
 	// made an integration with their name: that one may be meant for adoption.
 	worked map[string]bool
+	// warned contains "team reason" for each Warning Event of a team since its CannotPage condition last disappeared.
+	warned map[string]bool
 	// bootstrapped is true if the operator has bootstrapped the current database.
 	bootstrapped bool
 }
 
 func newObservations(r *run) *observations {
-	return &observations{run: r, ruleOf: map[string]string{}, worked: map[string]bool{}}
+	return &observations{run: r, ruleOf: map[string]string{}, worked: map[string]bool{}, warned: map[string]bool{}}
 }
 
 // update follows a change on the API server.
@@ -34,6 +37,9 @@ func (o *observations) update(before, after *unstructured.Unstructured) {
 	gone := after == nil || after.GetDeletionTimestamp() != nil
 	switch id.Kind {
 	case teamKind:
+		if gone || conditionOf(view[v1alpha1.TerdutTeam](o.run, id.Kind, id.Name), v1alpha1.ConditionCannotPage).Reason == "" {
+			maps.DeleteFunc(o.warned, func(key string, _ bool) bool { return strings.HasPrefix(key, id.Name+" ") })
+		}
 		if gone {
 			delete(o.ruleOf, id.Name)
 			o.forgetSources(func(source *v1alpha1.TerdutAlertSource) bool { return source.Spec.TeamRef.Name == id.Name })

@@ -7,6 +7,8 @@
 //     rule names, and a stopped heartbeat opens an incident, or else a condition of the team or its member says why not.
 //  2. Nothing is changed or deleted that the operator did not create and was not told to adopt.
 //  3. What a restore has taken comes back without help: the webhook of a source, and the first user of a new server.
+//     After a detour to an empty database, each team has its earlier team, and each source has its earlier key.
+//  4. A team whose alerts reach nobody has the condition CannotPage, and a Warning Event has announced it.
 //
 // Package search has the flags, and shrinks a history that breaks a rule.
 //
@@ -36,6 +38,11 @@ func TestMain(m *testing.M) { search.Main(m) }
 // TestRandomHistories plays a history for each seed.
 func TestRandomHistories(t *testing.T) {
 	suite.RunSeeds(t, "on-call-histories", generate, search.HistoryCount(25, 100, 2000))
+}
+
+// TestDetourHistories runs a history with a detour to an empty database for each seed.
+func TestDetourHistories(t *testing.T) {
+	suite.RunSeeds(t, "detour-histories", generateDetour, search.HistoryCount(10, 40, 800))
 }
 
 // TestReplay plays the histories that have once broken a rule, or those of the flag -replay.

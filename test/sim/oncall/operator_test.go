@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
@@ -82,8 +83,18 @@ type operator struct {
 func (r *run) startOperator() {
 	o := &operator{run: r, asleep: map[world.ID]int64{}}
 	options := controllers.Options{Resync: resync, Transport: o}
-	o.Manager = r.world.Start(ctx, options, o.send, func(event string) { r.log("          event: %s", event) })
+	o.Manager = r.world.Start(ctx, options, o.send, o.recordEvent)
 	r.operator = o
+}
+
+// recordEvent notes the Warnings that announce that a team cannot page.
+func (o *operator) recordEvent(event string) {
+	o.run.log("          event: %s", event)
+	kind, rest, _ := strings.Cut(event, " ")
+	reason, _, _ := strings.Cut(rest, ":")
+	if kind == corev1.EventTypeWarning && o.reconciling.Kind == teamKind {
+		o.run.seen.warned[o.reconciling.Name+" "+reason] = true
+	}
 }
 
 // round reconciles each resource once. If the process crashes, the next one starts.

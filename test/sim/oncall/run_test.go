@@ -50,6 +50,8 @@ type run struct {
 	faults   faults
 	// backups are those of the server's database, the oldest first.
 	backups [][]byte
+	// detour is the most recent detour to an empty database, or nil.
+	detour *detour
 	// shown has, by the name of a team, the last integration that people have made there, with its key.
 	shown map[string]*terdutapi.CreatedIntegration
 	// pages are the topics that ntfy was sent to.
@@ -126,6 +128,7 @@ func (r *run) changed(before, after *unstructured.Unstructured) {
 // take takes a step, and lets its pause pass.
 func (r *run) take(s search.Step) {
 	r.log("STEP %s", s)
+	r.detour.note(s)
 	actions[s.Verb](r, s.Args)
 	r.changes++
 	r.pass(s.Pause)

@@ -1,0 +1,132 @@
+package oncall
+
+import (
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/search"
+)
+
+// generateDetour returns a history in which the server is connected to an empty database, and later to the real one
+// again. Teams and integrations get different IDs in the two databases, and the resources change in between.
+func generateDetour(seed uint64) search.History {
+	g := generator{rand.New(rand.NewPCG(seed, 1))}
+	h := steps(do("shuffle", g.number(3)))
+	if g.IntN(2) == 0 {
+		h = append(h, do("make", "team", "legacy"))
+	}
+	h = append(h, search.Step{Verb: "wait", Pause: settled})
+	add := func(episode search.History) {
+		if g.IntN(2) == 0 {
+			h = append(h, do(pick(g, "crash", "lose"), g.number(20)))
+		}
+		for _, s := range episode {
+			s.Pause = pick(g, pauses...)
+			h = append(h, s)
+		}
+	}
+	for range g.IntN(3) {
+		add(pick(g, g.edit, g.move, g.rotate)())
+	}
+	add(steps(do("detour")))
+	h = append(h, search.Step{Verb: "wait", Pause: pick(g, 0, afterResync, afterResync)})
+	for range g.IntN(4) {
+		add(pick(g, g.edit, g.move, g.rename, g.rotate, g.recreate, g.byHand, g.empty)())
+	}
+	add(steps(do("return")))
+	return h
+}
+
+// detour contains the real database and the state of the resources at the start of a detour.
+type detour struct {
+	database []byte
+	// teams and sources contain the resources that were Ready, and webhooks contains the Secret of each of these sources.
+	teams    []*v1alpha1.TerdutTeam
+	sources  []*v1alpha1.TerdutAlertSource
+	webhooks map[string]*corev1.Secret
+	// isOver is true if the most recent step was the return to the real database.
+	isOver bool
+}
+
+// note is called before each step. The receiver is nil if the history has had no detour.
+func (d *detour) note(s search.Step) {
+	if d != nil && s.Verb != "wait" {
+		d.isOver = s.Verb == "return"
+	}
+}
+
+func (r *run) startDetour([]string) {
+	database, err := r.server.Backup()
+	must(err)
+	r.detour = &detour{database: database, webhooks: map[string]*corev1.Secret{}}
+	for _, team := range all[v1alpha1.TerdutTeam](r, teamKind) {
+		if isReady(team) {
+			r.detour.teams = append(r.detour.teams, team.DeepCopy())
+		}
+	}
+	for _, source := range all[v1alpha1.TerdutAlertSource](r, sourceKind) {
+		secret := view[corev1.Secret](r, "Secret", source.WebhookSecret())
+		if isReady(source) && secret != nil && source.Annotations[v1alpha1.AnnotationRotate] == source.Status.Rotated {
+			r.detour.sources = append(r.detour.sources, source.DeepCopy())
+			r.detour.webhooks[source.Name] = secret.DeepCopy()
+		}
+	}
+	r.restore([]byte("{}"))
+}
+
+func (r *run) endDetour([]string) {
+	if r.detour != nil {
+		r.restore(r.detour.database)
+	}
+}
+
+// checkReturned checks that the teams and webhook keys from before a detour are in use again, unless their resources
+// were replaced or moved. It also checks that a key that was rotated in the meantime no longer works.
+func (r *run) checkReturned() {
+	d := r.detour
+	if d == nil || !d.isOver {
+		return
+	}
+	if !r.serverIsReady() {
+		r.breaks("3 the server is not Ready after a detour", "the operator has no key for the real database")
+	}
+	var regained []string
+	for _, was := range d.teams {
+		team := view[v1alpha1.TerdutTeam](r, teamKind, was.Name)
+		if team == nil || team.UID != was.UID || team.DeletionTimestamp != nil {
+			continue
+		}
+		regained = append(regained, team.Name)
+		// The server rounds the creation time after it has returned it for the first time.
+		is := team.Status.Remote
+		if is == nil || is.ID != was.Status.TeamID || is.CreatedAt.Sub(was.Status.Remote.CreatedAt.Time).Abs() > time.Second {
+			r.breaks("3 a team is not regained after a detour", "team %s had the ID %d", team.Name, was.Status.TeamID)
+		}
+	}
+	for _, was := range d.sources {
+		source := view[v1alpha1.TerdutAlertSource](r, sourceKind, was.Name)
+		if source != nil && source.UID == was.UID && source.Spec.TeamRef == was.Spec.TeamRef && slices.Contains(regained, was.Spec.TeamRef.Name) {
+			r.checkReturnedKey(source, was)
+		}
+	}
+}
+
+func (r *run) checkReturnedKey(source, was *v1alpha1.TerdutAlertSource) {
+	before := r.detour.webhooks[source.Name]
+	secret := view[corev1.Secret](r, "Secret", source.WebhookSecret())
+	isRotated := !equality.Semantic.DeepEqual(source.Annotations, was.Annotations)
+	works := r.server.IntegrationID(string(before.Data[v1alpha1.KeyKey])) != 0
+	isPublished := secret != nil && slices.Equal(secret.Data[v1alpha1.KeyKey], before.Data[v1alpha1.KeyKey])
+	switch {
+	case isRotated && isPublished:
+		r.breaks("3 a rotated key comes back after a detour", "source %s publishes it", source.Name)
+	// Deleting the Secret is another way to rotate the key.
+	case !isRotated && secret != nil && secret.UID == before.UID && (!works || !isPublished):
+		r.breaks("3 a webhook key is lost in a detour", "the earlier key of source %s works: %t", source.Name, works)
+	}
+}
