@@ -30,6 +30,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &terdutv1alpha1.ChildRecordApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("DatabaseClusterRef"):
 		return &terdutv1alpha1.DatabaseClusterRefApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("EarlierObjects"):
+		return &terdutv1alpha1.EarlierObjectsApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("EscalationLevel"):
 		return &terdutv1alpha1.EscalationLevelApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("EscalationTarget"):

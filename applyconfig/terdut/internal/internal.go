@@ -126,6 +126,18 @@ var schemaYAML = typed.YAMLObject(`types:
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.Duration
   scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.EarlierObjects
+  map:
+    fields:
+    - name: database
+      type:
+        scalar: string
+    - name: objects
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.FormerObject
+          elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.EscalationLevel
   map:
     fields:
@@ -660,6 +672,9 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - type
+    - name: earlier
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.EarlierObjects
     - name: former
       type:
         list:
@@ -757,6 +772,9 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - type
+    - name: earlier
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.EarlierObjects
     - name: former
       type:
         list:
@@ -838,6 +856,9 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - type
+    - name: earlier
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.EarlierObjects
     - name: former
       type:
         list:
@@ -1125,6 +1146,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: credentials
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TeamCredentials
+    - name: earlier
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.EarlierObjects
     - name: former
       type:
         list:

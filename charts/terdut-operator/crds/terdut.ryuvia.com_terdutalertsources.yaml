@@ -224,6 +224,70 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              earlier:
+                description: |-
+                  earlier identifies this resource's objects in a database that the server used before. If the server returns to
+                  that database, the operator uses them again.
+                properties:
+                  database:
+                    description: database is an opaque value that identifies the database.
+                    maxLength: 64
+                    type: string
+                  objects:
+                    description: objects lists the objects. The last one was in use,
+                      and the others were waiting to be deleted.
+                    items:
+                      description: FormerObject identifies an object on terdut-server
+                        in a team that the resource no longer refers to.
+                      properties:
+                        createdAt:
+                          description: createdAt is when the server created the object.
+                          format: date-time
+                          type: string
+                        deleteAfter:
+                          description: deleteAfter is when the operator will delete
+                            the object. It is set once the object in the new team
+                            works.
+                          format: date-time
+                          type: string
+                        id:
+                          description: id is the ID of the object on the server.
+                          format: int64
+                          type: integer
+                        name:
+                          description: |-
+                            name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+                            contains the name of its TerdutTeam instead.
+                          maxLength: 400
+                          type: string
+                        ownerUID:
+                          description: |-
+                            ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+                            from another resource, and is ignored.
+                          maxLength: 64
+                          type: string
+                        server:
+                          description: server identifies the TerdutServer, as <namespace>/<name>.
+                          maxLength: 317
+                          type: string
+                        teamID:
+                          description: teamID is the ID of the previous team on the
+                            server.
+                          format: int64
+                          type: integer
+                      required:
+                      - id
+                      - ownerUID
+                      - server
+                      - teamID
+                      type: object
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - database
+                - objects
+                type: object
               former:
                 description: |-
                   former lists the objects that remain in previous teams after spec.teamRef was changed. The operator deletes them

@@ -27,6 +27,9 @@ type RemoteStatusApplyConfiguration struct {
 	// server, the operator creates a replacement, and lists the lost team here until the replacement has received its
 	// final name.
 	Former []FormerObjectApplyConfiguration `json:"former,omitempty"`
+	// earlier identifies this resource's objects in a database that the server used before. If the server returns to
+	// that database, the operator uses them again.
+	Earlier *EarlierObjectsApplyConfiguration `json:"earlier,omitempty"`
 	// pendingCreate describes a create request to the server whose result has not been recorded yet.
 	//
 	// Deprecated: only operator version 0.1 wrote it.
@@ -86,6 +89,14 @@ func (b *RemoteStatusApplyConfiguration) WithFormer(values ...*FormerObjectApply
 		}
 		b.Former = append(b.Former, *values[i])
 	}
+	return b
+}
+
+// WithEarlier sets the Earlier field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Earlier field is set to the value of the last call.
+func (b *RemoteStatusApplyConfiguration) WithEarlier(value *EarlierObjectsApplyConfiguration) *RemoteStatusApplyConfiguration {
+	b.Earlier = value
 	return b
 }
 

@@ -79,6 +79,14 @@ func (b *TerdutDeadmanSwitchStatusApplyConfiguration) WithFormer(values ...*Form
 	return b
 }
 
+// WithEarlier sets the Earlier field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Earlier field is set to the value of the last call.
+func (b *TerdutDeadmanSwitchStatusApplyConfiguration) WithEarlier(value *EarlierObjectsApplyConfiguration) *TerdutDeadmanSwitchStatusApplyConfiguration {
+	b.RemoteStatusApplyConfiguration.Earlier = value
+	return b
+}
+
 // WithPendingCreate sets the PendingCreate field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the PendingCreate field is set to the value of the last call.
