@@ -107,7 +107,7 @@ func (r *Reconciler[T]) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.R
 		return w.Finish(ctx, err)
 	}
 	member := r.kind.Member(w, resource, at)
-	if err = r.move(ctx, w, resource, member, at); err != nil {
+	if err = r.move(ctx, w, resource, member, at.Place()); err != nil {
 		return w.Finish(ctx, err)
 	}
 	conditions, err := member.Sync(ctx)

@@ -31,8 +31,8 @@ const formerRetry = time.Minute
 // which its earlier object has not been deleted yet, that object becomes the current one again.
 //
 // If teamRef is unchanged and the team was recreated on the same server, the team's new ID does not count as a move.
-func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, member Member, at *access.Target) error {
-	from, to := record.PlaceOf(resource), at.Place()
+func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, member Member, to record.Place) error {
+	from := record.PlaceOf(resource)
 	hasSameTeamRef := w.IsApplied() || record.HasStayed(resource)
 	isTeamCreatedAgain := hasSameTeamRef && (from == record.Place{} || from.Server == to.Server)
 	if from == to || isTeamCreatedAgain {
@@ -45,10 +45,8 @@ func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, 
 			return err
 		}
 		// The spec may have been edited just when the server changed its database.
-		if !slices.ContainsFunc(teams, func(team *v1alpha1.TerdutTeam) bool { return record.IsIn(resource, team) }) {
-			if err = record.RememberLost(ctx, w, at.Object, resource); err != nil {
-				return err
-			}
+		if err = record.RememberWithTeam(ctx, r.resolver.Cache, resource); err != nil {
+			return err
 		}
 		if len(teams) > 0 {
 			leave(resource, member, from)

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -134,14 +136,17 @@ func (r *Recorder) discard(earlier *v1alpha1.EarlierObjects) {
 	}
 }
 
-// RememberLost keeps the objects of a member whose team is lost in status.earlier, in memory only. It does nothing if
-// the member already remembers its objects in an earlier database.
-func RememberLost(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, member Resource) error {
-	if Earlier(member) != nil {
-		return nil
+// RememberWithTeam copies a member's records to status.earlier if they are in a team that a TerdutTeam of the same
+// namespace has left behind in the earlier database. It only changes the status in memory.
+func RememberWithTeam(ctx context.Context, cache client.Reader, member Resource) error {
+	teams, err := List(ctx, cache, &v1alpha1.TerdutTeam{}, client.InNamespace(member.GetNamespace()))
+	for _, team := range teams {
+		left := Earlier(team)
+		wasInTeam := left != nil && Of(team) != nil && FormerPlace(left) == PlaceOf(member)
+		if wasInTeam && Earlier(member) == nil && Of(member).CreatedAt.Before(Of(team).CreatedAt) {
+			remember(member, team.Status.Earlier.Database)
+		}
 	}
-	database, err := terdut.EarlierDatabase(ctx, w.Live, server)
-	remember(member, database)
 	return err
 }
 
