@@ -665,6 +665,18 @@ spec:
           annotations:
             summary: "on-call server {{ $labels.namespace }}/{{ $labels.name }} is down and cannot page anyone: {{ $labels.reason }}"
             runbook_url: "https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#{{ $labels.reason | toLower }}"
+        - alert: TerdutTeamCannotPage
+          # Excludes teams whose server is down while TerdutServerDown reports an outage, and for 5 minutes afterwards.
+          expr: >-
+            time() - max by (namespace, name, reason) (
+            terdut_operator_condition_timestamp_seconds{job="pager-metrics",kind="TerdutTeam",condition="CannotPage",status="True",reason!="ServerDown"}
+            or (terdut_operator_condition_timestamp_seconds{job="pager-metrics",kind="TerdutTeam",condition="CannotPage",status="True",reason="ServerDown"}
+            unless on () (last_over_time(terdut_operator_condition_timestamp_seconds{job="pager-metrics",kind="TerdutServer",condition="Available",status!="True"}[5m])))) > 15 * 60
+          labels:
+            severity: warning
+          annotations:
+            summary: "TerdutTeam {{ $labels.namespace }}/{{ $labels.name }} has been unable to page anyone for {{ $value | humanizeDuration }}: {{ $labels.reason }}"
+            runbook_url: "https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#{{ $labels.reason | toLower }}"
         - alert: TerdutWatchdog
           expr: >-
             count(terdut_operator_condition_timestamp_seconds{job="pager-metrics",kind="TerdutServer",condition="Available",status="True"})
