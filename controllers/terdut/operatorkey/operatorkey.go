@@ -82,6 +82,11 @@ func (k *Keeper) Ensure(ctx context.Context, w *status.Writer, server *v1alpha1.
 	if err == nil && !accepted {
 		err = k.obtain(ctx, w, server, ring)
 	}
+	// The operator tried to bootstrap an empty database, and the server has since returned to the current one.
+	if err == nil && accepted && ring.key != "" && ring.attempt != "" && !ring.readOnly() {
+		ring.attempt = ""
+		err = k.write(ctx, server, ring)
+	}
 	if err == nil {
 		err = k.rotate(ctx, w, server, ring)
 	}

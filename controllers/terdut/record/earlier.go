@@ -60,21 +60,23 @@ func (r *Recorder) Follow(
 	if err != nil {
 		return false, err
 	}
-	var regained *remote.Object
-	if !isPresent {
-		if regained, err = r.findEarlier(ctx, k, listed); err != nil {
-			return false, err
-		}
-	}
 	var before *v1alpha1.EarlierObjects
 	if Earlier(r.Resource) != nil {
 		before = r.Resource.RemoteStatus().Earlier
 	}
-	if before != nil && before.Database == database && regained == nil {
+	hasChanged := before == nil || before.Database != database
+	var regained *remote.Object
+	// After a change of the database, the earlier object takes precedence over one that resembles the current object.
+	if !isPresent || hasChanged {
+		if regained, err = r.findEarlier(ctx, k, listed); err != nil {
+			return false, err
+		}
+	}
+	if !hasChanged && regained == nil {
 		return false, nil
 	}
 	r.Resource.RemoteStatus().Earlier = nil
-	if !isPresent && (before == nil || before.Database != database) {
+	if !isPresent && hasChanged {
 		remember(r.Resource, database)
 	}
 	if regained != nil {

@@ -45,6 +45,9 @@ func TestDetourToAnEmptyDatabase(t *testing.T) {
 	publishedKey := func() string { return x.Secret(x.Tenant, f.Source.WebhookSecret())[v1alpha1.KeyKey] }
 	key, team, dsn := publishedKey(), f.Team.Status.TeamID, x.Server.Spec.Database.DSN
 
+	// Objects with the same ID are told apart by their creation times, which are only compared to about a second.
+	created := time.Now()
+	x.Eventually(time.Now).Should(BeTemporally(">", created.Add(2*time.Second)))
 	empty, err := env.Network.Serve(x.Platform, "empty-database", refserver.Options{})
 	x.Expect(err).NotTo(HaveOccurred())
 	x.Peer.SetFault(refserver.Below("", func(w http.ResponseWriter, r *http.Request, _ http.Handler) { empty.ServeHTTP(w, r) }))
