@@ -54,9 +54,11 @@ func TestSendAlertsWithoutAlerts(t *testing.T) {
 	api := client(t, server.URL, terdutapi.WithAPIKey(key))
 	team, err := api.CreateTeam(t.Context(), "Payments")
 	check(err)
-	source, err := api.CreateIntegration(t.Context(), team.ID, terdutapi.CreateIntegrationRequest{Kind: terdutapi.KindAlertmanager, Name: "prod"})
+	request := terdutapi.CreateIntegrationRequest{Kind: terdutapi.KindAlertmanager, Name: "prod"}
+	source, err := api.CreateIntegration(t.Context(), team.ID, request)
 	check(err)
-	if err = api.SendAlerts(t.Context(), source.Key, terdutapi.AlertmanagerWebhook{GroupKey: "none", Status: terdutapi.AlertResolved}); err != nil {
+	withoutAlerts := terdutapi.AlertmanagerWebhook{GroupKey: "none", Status: terdutapi.AlertResolved}
+	if err = api.SendAlerts(t.Context(), source.Key, withoutAlerts); err != nil {
 		t.Error(err)
 	}
 }

@@ -105,7 +105,8 @@ func TestExportNamesWhatItOmitsAndWhatWouldBeRejected(t *testing.T) {
 	g.Expect(stderr, err).NotTo(Or(ContainSubstring("will reject"), ContainSubstring("was not exported")))
 
 	api, team := server.Admin(), server.Teams()[0].ID
-	level := terdutapi.EscalationLevel{Timeout: "5m", Targets: slices.Repeat([]terdutapi.EscalationTarget{{Kind: terdutapi.TargetOnCall}}, 25)}
+	targets := slices.Repeat([]terdutapi.EscalationTarget{{Kind: terdutapi.TargetOnCall}}, 25)
+	level := terdutapi.EscalationLevel{Timeout: "5m", Targets: targets}
 	reserved := terdutapi.DeadmanSwitchRequest{Name: "new-20240101", Matcher: "a=b", Timeout: "15m", Severity: "warning"}
 	g.Expect(api.PutEscalation(ctx, team, terdutapi.EscalationPolicy{Levels: []terdutapi.EscalationLevel{level}})).NotTo(BeNil())
 	g.Expect(api.CreateDeadmanSwitch(ctx, team, reserved)).NotTo(BeNil())

@@ -98,7 +98,8 @@ func TestObserveAndCopyToSource(t *testing.T) {
 	f.Now = f.Now.Add(24 * time.Hour)
 	f.Expect(observe()).To(ConsistOf(HaveField("Reason", v1alpha1.ReasonNobodyToPage)))
 	// In a real reconcile, the team's sync has already cached the list of teams.
-	f.Expect(f.Remote.Calls("GET")).To(ConsistOf(wire.ListTeams, wire.GetEscalation), "a resync looks for a policy that was set on the server")
+	f.Expect(f.Remote.Calls("GET")).To(ConsistOf(wire.ListTeams, wire.GetEscalation),
+		"a resync looks for a policy that was set on the server")
 
 	applied := &facts{team: team}
 	rule("Ready", v1alpha1.ManagedBy)(applied)

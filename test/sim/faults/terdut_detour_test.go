@@ -132,17 +132,20 @@ func TestDetour(t *testing.T) {
 			leave, withFault(refserver.Below("", refserver.BadGateway)), later(25*time.Hour), together(withFault(nil), emptyDatabase),
 			rewind, restored),
 		"the spec changes together with the database": working.and(
-			together(leave, patch(theirSource, "spec: {name: renamed}")), together(rewind, patch(theirSource, "spec: {name: alerts}")), restored),
+			together(leave, patch(theirSource, "spec: {name: renamed}")),
+			together(rewind, patch(theirSource, "spec: {name: alerts}")), restored),
 		"a team deleted on the server earlier that day": installed(everything, "OperatorOnly").and(
 			chain("payments"), onServer(func(s *refserver.Server) error { return s.Admin().DeleteTeam(ctx, 1) }), later(resync),
 			copyKey(theirWebhook), leave, rewind, restored),
 		"deleting the webhook Secret rotates the key for good": working.and(
 			leave, remove(theirWebhook), rewind, ready(allOfThem...), copiedKeyWorks(false), everythingIsIn("Payments")),
 		"a requested rotation of the operator's key is repeated on return": installed(everything, "OperatorOnly").and(
-			copyKey(credentials), leave, annotate(theServer, v1alpha1.AnnotationRotate, "1"), rewind, ready(theServer), copiedKeyWorks(false)),
+			copyKey(credentials), leave, annotate(theServer, v1alpha1.AnnotationRotate, "1"),
+			rewind, ready(theServer), copiedKeyWorks(false)),
 		"a namespace loses its copy of the operator's key": installed(everything, "Mirrored").and(
 			team("payments"), copyKey(mirror), leave, shows(mirror, "{.data.earlier-key}", ""),
-			patch(theServer, "spec: {allowedTeams: {namespaces: {from: None, selector: null}}}"), rewind, ready(theServer), copiedKeyWorks(false)),
+			patch(theServer, "spec: {allowedTeams: {namespaces: {from: None, selector: null}}}"),
+			rewind, ready(theServer), copiedKeyWorks(false)),
 		"another team has the same ID and name": installed(everything, "OperatorOnly").and(
 			saveSecond, chain("payments"), emptyDatabase, together(rewindSecond, somebodysTeam("Payments")), needsGrant,
 			serverHas(`team Payments groups "" ""`)),

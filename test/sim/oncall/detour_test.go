@@ -110,7 +110,8 @@ func (r *run) checkReturned() {
 	}
 	for _, was := range d.sources {
 		source := view[v1alpha1.TerdutAlertSource](r, sourceKind, was.Name)
-		if source != nil && source.UID == was.UID && source.Spec.TeamRef == was.Spec.TeamRef && slices.Contains(regained, was.Spec.TeamRef.Name) {
+		hasStayed := source != nil && source.UID == was.UID && source.Spec.TeamRef == was.Spec.TeamRef
+		if hasStayed && slices.Contains(regained, was.Spec.TeamRef.Name) {
 			r.checkReturnedKey(source, was)
 		}
 	}
