@@ -183,7 +183,7 @@ func TestSecretsOfPods(t *testing.T) {
 
 	x.Change(token, func() { token.Data["token"] = []byte("tk_second\n") })
 	x.AwaitCondition(x.Server, "Stalled", "True Invalid: spec.notify.tokenSecretRef")
-	x.Expect(x.Condition(x.Server, "Stalled")).To(ContainSubstring("kubectl -n " + x.Platform + " patch secret ntfy"))
+	x.Expect(x.Condition(x.Server, "Stalled")).To(ContainSubstring("without the whitespace"))
 	x.Expect(hash()).To(Equal(first), "the running pods stay")
 	x.Change(token, func() { token.Data["token"] = []byte("tk_second") })
 	x.Eventually(hash).ShouldNot(Equal(first))
