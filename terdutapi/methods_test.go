@@ -47,3 +47,18 @@ func TestEachOperationHasItsMethod(t *testing.T) {
 		}
 	}
 }
+
+func TestSendAlertsWithoutAlerts(t *testing.T) {
+	server, key := exampleServer()
+	defer server.Close()
+	api := client(t, server.URL, terdutapi.WithAPIKey(key))
+	team, err := api.CreateTeam(t.Context(), "Payments")
+	check(err)
+	request := terdutapi.CreateIntegrationRequest{Kind: terdutapi.KindAlertmanager, Name: "prod"}
+	source, err := api.CreateIntegration(t.Context(), team.ID, request)
+	check(err)
+	withoutAlerts := terdutapi.AlertmanagerWebhook{GroupKey: "none", Status: terdutapi.AlertResolved}
+	if err = api.SendAlerts(t.Context(), source.Key, withoutAlerts); err != nil {
+		t.Error(err)
+	}
+}

@@ -201,7 +201,7 @@ func (m *member) Store(state remote.State) {
 	switch retiring := state.Retiring; {
 	case retiring == nil && sourceStatus.Retiring != nil:
 		sourceStatus.Retiring = sourceStatus.Retiring.Earlier
-	case retiring != nil && (sourceStatus.Retiring == nil || sourceStatus.Retiring.ID != retiring.ID):
+	case retiring != nil && !isSame(sourceStatus.Retiring, retiring):
 		sourceStatus.Retiring = &v1alpha1.RetiringIntegration{
 			ID: retiring.ID, CreatedAt: record.MetaTime(retiring.CreatedAt),
 			DeleteAfter: metav1.NewTime(state.DeleteAfter), Earlier: sourceStatus.Retiring,
@@ -209,10 +209,16 @@ func (m *member) Store(state remote.State) {
 	}
 }
 
+// isSame reports whether two records identify the same integration. Their IDs alone may be from different databases.
+func isSame(stored *v1alpha1.RetiringIntegration, other *remote.Record) bool {
+	return stored != nil && stored.ID == other.ID && remote.SameTime(record.Time(stored.CreatedAt), other.CreatedAt)
+}
+
 // List returns the team's integrations. The integration whose key is in the alert source's Secret is marked as Ours,
 // and all others are marked as KeyLost. The server never returns a key again, so if one of those others belongs to this
 // alert source, it has to be replaced.
 func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
+	fresh = fresh || m.IsEarlierOutdated(ctx, m.at.Object)
 	integrations, err := m.at.Integrations(ctx, m.at.TeamID, fresh)
 	if err != nil {
 		return nil, err
@@ -220,6 +226,12 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 	secret, err := m.secret(ctx, m.secretName(), fresh)
 	if err != nil {
 		return nil, err
+	}
+	followsDatabase := fresh && !m.at.IsCleanUp()
+	if followsDatabase {
+		if secret, err = m.restoreKey(ctx, secret, integrations); err != nil {
+			return nil, err
+		}
 	}
 	owner := secrets.KeyOwnerOf(secret)
 	m.keyOwnerID = owner.ID
@@ -233,7 +245,10 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 		}
 		out = append(out, o)
 	}
-	return out, nil
+	if followsDatabase {
+		_, err = m.Follow(ctx, m.w, m.at.Object, m, out)
+	}
+	return out, err
 }
 
 // Create creates an integration on the server, and stores its webhook URL and key in the Secret. The server returns the

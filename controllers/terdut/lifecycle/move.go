@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
@@ -43,6 +42,10 @@ func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, 
 		ownNamespace := client.InNamespace(resource.GetNamespace())
 		teams, err := record.List(ctx, r.resolver.Cache, &v1alpha1.TerdutTeam{}, record.At(from), ownNamespace)
 		if err != nil {
+			return err
+		}
+		// The spec may have been edited just when the server changed its database.
+		if err = record.RememberWithTeam(ctx, r.resolver.Cache, resource); err != nil {
 			return err
 		}
 		if len(teams) > 0 {
@@ -124,7 +127,7 @@ func (r *Reconciler[T]) expireFormer(ctx context.Context, w *status.Writer, reso
 			if err == nil {
 				continue
 			}
-			logf.FromContext(ctx).Error(err, "delete the object in the previous team", "server", former.Server, "team", former.TeamID)
+			status.Log(ctx, err, "delete the object in the previous team", "server", former.Server, "team", former.TeamID)
 			wait = formerRetry
 		}
 		w.RequeueAfter(wait)
