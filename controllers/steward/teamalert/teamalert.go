@@ -27,6 +27,8 @@ const maxBytes = 4000
 // reservedNames are the alert names that a team may not use: the conventional Watchdog heartbeat, and the alerts
 // defined by package alerts and by the Helm chart. Alertmanager routes, silences and dead man's switches match these
 // alerts by name, and would also match a team's alert with the same name.
+//
+// The list must not grow, because that would reject Applications that already use the name.
 var reservedNames = strings.Fields(`
 	Watchdog
 	AddressDown AddressNeverAnswered AddressNotChecked CertificateExpires CertificateExpiresSoon ProberFollowsRedirects
@@ -40,8 +42,7 @@ var reservedNames = strings.Fields(`
 	VolumeBackupFailed VolumeBackupNeedsRestart VolumeBackupTooOld VolumeFull VolumeNearlyFull
 	BackupStoreLost DatabaseArchivingFails DatabaseBackupTooOld DataLost NoBackupSinceFailover
 	RestoreDrillFailed RestoreDrillOverdue
-	TerdutOperatorDown TerdutReconcilesFail TerdutResourceNotReady TerdutServerDown TerdutTeamCannotPage
-	TerdutWatchdog TerdutWatchFails
+	TerdutOperatorDown TerdutReconcilesFail TerdutResourceNotReady TerdutServerDown TerdutWatchdog TerdutWatchFails
 	AppBudget75 AppBudget90 AppBudget100 AppCostsUnknown AppExpiresSoon`)
 
 // Alert contains the fields of a team's alert that the CRD schema cannot fully validate.

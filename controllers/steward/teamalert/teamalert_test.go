@@ -138,6 +138,9 @@ func TestMistakesNameTheirField(t *testing.T) {
 
 func TestOurNamesAreReserved(t *testing.T) {
 	g := NewWithT(t)
+	// Applications could use these names before the operator did, so they stay valid.
+	laterNames := []string{"TerdutTeamCannotPage"}
+	g.Expect(reservedNames).NotTo(ContainElement(BeElementOf(laterNames)))
 	for files, pattern := range map[string]string{
 		"../alerts/*.go": `\bname: "(\w+)", severity:`,
 		"../../../charts/terdut-operator/templates/_alerts.tpl": `- alert: (\w+)\n`,
@@ -153,6 +156,6 @@ func TestOurNamesAreReserved(t *testing.T) {
 				names = append(names, match[1])
 			}
 		}
-		g.Expect(names).To(HaveEach(BeElementOf(reservedNames)), files)
+		g.Expect(names).To(HaveEach(Or(BeElementOf(reservedNames), BeElementOf(laterNames))), files)
 	}
 }
