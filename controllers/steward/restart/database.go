@@ -37,5 +37,8 @@ func hasBrokenStandby(cluster *cnpg.Cluster, members []corev1.Pod, now time.Time
 // pod cannot be created.
 func wasUnreadyLongBefore(cluster *cnpg.Cluster, changed time.Time) bool {
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
-	return ready != nil && ready.Status == metav1.ConditionFalse && changed.Sub(ready.LastTransitionTime.Time) >= StalledAfter
+	if ready == nil || ready.Status != metav1.ConditionFalse || ready.LastTransitionTime.IsZero() {
+		return false
+	}
+	return changed.Sub(ready.LastTransitionTime.Time) >= StalledAfter
 }
