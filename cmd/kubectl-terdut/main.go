@@ -112,7 +112,8 @@ func (p *plugin) command() *cobra.Command {
 	}
 	addGroup(root, "Inspect resources", status, p.logs(), p.history())
 	addGroup(root, "Check a manifest", p.plan(), p.render())
-	addGroup(root, "Operate an Application", p.rollback(), p.restart(), p.runCommand(), p.psql(), p.dump(), p.backup(), p.restore())
+	addGroup(root, "Operate an Application", p.rollback(), p.restart(), p.runCommand(), p.psql(), p.dump(), p.backup(), p.restore(),
+		p.repair())
 	addGroup(root, "Control the operator", p.pause(), p.resume(), p.reconcile())
 	addGroup(root, "Manage on-call", p.testAlert(), p.rotate(), p.checkServer(), p.export(), p.importValues())
 	const troubleshoot = "Troubleshoot"

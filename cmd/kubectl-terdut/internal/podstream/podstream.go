@@ -1,4 +1,5 @@
-// Package podstream connects to containers through the API server in order to read logs, attach, and exec commands.
+// Package podstream connects to containers through the API server in order to read logs, attach, exec commands, and
+// reach ports.
 package podstream
 
 import (

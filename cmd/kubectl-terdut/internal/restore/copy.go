@@ -37,6 +37,9 @@ func originOf(app *steward.Application) (original, at string) {
 	return original, at
 }
 
+// IsCopy reports whether an Application was created as a restored copy.
+func IsCopy(app *steward.Application) bool { return app.Annotations[annotationCopyOf] != "" }
+
 // defaultName returns the default name of a restored copy: the original's name with the target time as a suffix, such
 // as shop-dec20-1401. If the original is itself a copy, its time suffix is replaced.
 func defaultName(original string, at moment) string {
