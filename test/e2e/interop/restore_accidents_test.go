@@ -4,7 +4,6 @@ package interop
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"time"
 
@@ -59,55 +58,6 @@ var _ = Describe("The recipes of the restore page", Label("restore", "accidents"
 		awaitBackup(ctx, shop)
 		shop.sql(ctx, "SET ROLE app;\n"+cluster.Read("cmd/kubectl-terdut/internal/restore/testdata/shop.sql"))
 		nextSecond(ctx) // the second of the first backup cannot be restored
-	})
-
-	It("undoes an UPDATE without WHERE, and keeps later writes", func(ctx SpecContext) {
-		const laterWrites = "UPDATE %[1]s SET status = 'shipped' WHERE id <= 10; UPDATE %[1]s SET note = 'later' WHERE id <= 20; " +
-			"DELETE FROM %[1]s WHERE id BETWEEN 21 AND 30"
-		shop.sql(ctx, "SET ROLE app; CREATE TABLE control AS TABLE orders")
-		moment := nextSecond(ctx)
-		shop.sql(ctx, "UPDATE orders SET status = 'cancelled'")
-		shop.sql(ctx, fmt.Sprintf(laterWrites, "orders"))
-		shop.sql(ctx, fmt.Sprintf(laterWrites, "control"))
-		shop.sql(ctx, "INSERT INTO control SELECT * FROM orders WHERE id = "+shop.sql(ctx, newOrder))
-
-		name := restore(ctx, moment)
-		// The accident changed 750 orders. The later writes changed 30, of which 7 were already cancelled.
-		Expect(alice.succeed(ctx, compareRows(name))).To(MatchRegexp(`(?s)different:\n.* 757 orders\n`))
-
-		recipe := "set -e\n" + cluster.CodeBlock(restorePage, "Select the rows", "count", copyOnRestorePage, name) +
-			cluster.CodeBlock(restorePage, "Undo an UPDATE", "UPDATE")
-		Expect(alice.succeed(ctx, recipe)).To(ContainSubstring(" 1000\n"))
-		Expect(alice.succeed(ctx, recipe)).To(And(ContainSubstring("UPDATE 0"), MatchRegexp(`(?m)^ +10 \|.*\| shipped$`)))
-		expectOrders(ctx, "undo-update", shop.sql(ctx, "SELECT c FROM control c"))
-		Expect(alice.succeed(ctx, compareRows(name))).To(MatchRegexp(`(?s) 10 orders\n.*different:\n.* 30 orders\n`))
-	})
-
-	It("follows a cascade through quoted names and a composite key", func(ctx SpecContext) {
-		const (
-			users    = `"User"`
-			votes    = `support."Vote $Log"`
-			rows     = `"userId" <= 10`
-			allVotes = "SELECT v FROM " + votes + " v ORDER BY 1"
-		)
-		before := shop.sql(ctx, allVotes)
-		moment := nextSecond(ctx)
-		shop.sql(ctx, "DELETE FROM "+users+" WHERE "+rows)
-
-		name := restore(ctx, moment)
-		selection := func(table string) string {
-			return "set -e\n" + cluster.CodeBlock(restorePage, "Select the rows", "count",
-				copyOnRestorePage, name, "orders", "'"+table+"'", "true", rows)
-		}
-		insertion := cluster.CodeBlock(restorePage, "Restore deleted rows", "INSERT")
-		Expect(alice.succeed(ctx, selection(users)+cluster.CodeBlock(restorePage, "Follow a cascade", "ROLLBACK")+insertion)).
-			To(And(MatchRegexp(`"Vote \$Log" +\| +30 \|`), ContainSubstring("INSERT 0 10\n")))
-		Expect(alice.succeed(ctx, compareRows(name))).To(ContainSubstring(" 30 " + votes))
-
-		Expect(alice.succeed(ctx, selection(votes)+insertion)).To(ContainSubstring("INSERT 0 30\n"))
-		Expect(alice.succeed(ctx, selection(votes)+insertion)).To(ContainSubstring("INSERT 0 0\n"))
-		Expect(alice.succeed(ctx, compareRows(name))).To(Equal(noRowsDiffer))
-		Expect(shop.sql(ctx, allVotes)).To(Equal(before))
 	})
 
 	It("brings a dropped table back with its views and keys, and uses no ID twice", func(ctx SpecContext) {

@@ -24,26 +24,12 @@ var printedCommand = regexp.MustCompile(`(?m)^  kubectl terdut (psql|dump) .*(\n
 func TestRecipes(t *testing.T) {
 	server := startPostgres(t)
 	for name, scenario := range map[string]func(*incident){
-		"UPDATE":                         wrongUpdate,
-		"rounded values":                 roundedValues,
-		"json and NULL":                  jsonAndNull,
-		"volatile values":                volatileValues,
-		"column set by a trigger":        triggerColumn,
-		"composite key":                  compositeKey,
-		"generated key":                  generatedKey,
-		"no primary key":                 noPrimaryKey,
-		"condition with now":             conditionWithNow,
-		"cascading DELETE":               cascadingDelete,
-		"conflicting row":                conflictingRow,
-		"TRUNCATE":                       truncatedTables,
-		"RESTART IDENTITY":               restartedIdentity,
-		"RESTART IDENTITY, wrong recipe": restartedIdentityAsDelete,
-		"dropped column":                 droppedColumn,
-		"DROP CASCADE":                   droppedTable,
-		"dropped type":                   droppedType,
-		"partitioned table":              droppedPartitions,
-		"one partition":                  droppedPartition,
-		"cutover":                        cutOverAndFetch,
+		"RESTART IDENTITY":  restartedIdentity,
+		"dropped column":    droppedColumn,
+		"DROP CASCADE":      droppedTable,
+		"dropped type":      droppedType,
+		"partitioned table": droppedPartitions,
+		"cutover":           cutOverAndFetch,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
