@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/client-go/rest"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/clustertest"
 )
 
@@ -19,7 +20,9 @@ const databasePassword = "only-for-this-test"
 
 // clusterWithCopy has the Application shop, its restored copy, and a primary and a Secret for each.
 func clusterWithCopy(t *testing.T) *clustertest.Cluster {
-	c := clustertest.New(t).WithCRDs().Put(
+	c := clustertest.New(t).WithCRDs()
+	NewWithT(t).Expect(steward.AddToScheme(c.Scheme())).To(Succeed())
+	c.Put(
 		repairedApplication("shop", "workload: {image: shop}, database: {}"),
 		`{kind: Application, spec: {database: {}},
 		metadata: {name: copy, namespace: payments, annotations: {platform.steward.sh/copy-of: "shop@2026-12-20T14:01:00Z"}}}`)
