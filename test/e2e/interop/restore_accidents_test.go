@@ -4,6 +4,7 @@ package interop
 
 import (
 	"context"
+	"encoding/json"
 	"strings"
 	"time"
 
@@ -18,11 +19,9 @@ import (
 const (
 	restorePage       = "services/restore.md"
 	copyOnRestorePage = "shop-dec20-1401"
-	// noRowsDiffer is the output of "Compare the rows" if the shop has every row of the copy.
-	noRowsDiffer = "missing:\ndifferent:\n"
 )
 
-// TestRecipes of the plugin has all accidents on plain PostgreSQL. These three add the archive, the pods and the role edit.
+// TestRecipes of the plugin has all recipes on plain PostgreSQL. This one adds the archive, the pods and the role edit.
 var _ = Describe("The recipes of the restore page", Label("restore", "accidents"), Ordered, ContinueOnFailure, func() {
 	const (
 		namespace = "accidents"
@@ -80,9 +79,9 @@ var _ = Describe("The recipes of the restore page", Label("restore", "accidents"
 		restoreTables(ctx, alice, name)
 		expectOrders(ctx, "drop-cascade", orders)
 		Expect(shop.sql(ctx, dependents)).To(Equal(before))
-		Expect(alice.succeed(ctx, compareRows(name))).To(Equal(noRowsDiffer))
+		Expect(compareRows(ctx, alice, name)).To(BeEmpty())
 
-		compareSchemas := "from=" + name + "\n" + cluster.CodeBlock(restorePage, "Compare the schemas", "diff")
+		compareSchemas := cluster.CodeBlock(restorePage, "Compare the schemas", "diff", copyOnRestorePage, name)
 		Expect(alice.fail(ctx, 1, compareSchemas)).To(ContainSubstring("NOT VALID"))
 		shop.sql(ctx, "DELETE FROM order_items WHERE order_id = "+lastLost)
 		shop.sql(ctx, "ALTER TABLE order_items VALIDATE CONSTRAINT order_items_order_id_fkey; "+
@@ -107,8 +106,23 @@ func restoreTables(ctx context.Context, l laptop, name string) {
 		cluster.CodeBlock(restorePage, "Restore a table", "terdut dump"))
 }
 
-// compareRows returns the page's commands that count the rows of a copy that the shop lacks or has changed.
-func compareRows(name string) string {
+// compareRows runs the page's comparison, and returns the number of missing and of changed rows in each table that has any.
+func compareRows(ctx context.Context, l laptop, name string) map[string][2]int {
 	GinkgoHelper()
-	return "from=" + name + "\n" + cluster.CodeBlock(restorePage, "Compare the rows", "rows.sql")
+	command := cluster.CodeBlock(restorePage, "Compare the rows", "terdut repair", copyOnRestorePage, name)
+	var comparison struct {
+		Tables []struct {
+			Table            string
+			Missing, Changed struct{ Count int }
+		}
+	}
+	Expect(json.Unmarshal([]byte(l.succeed(ctx, strings.TrimSpace(command)+" -o json")), &comparison)).To(Succeed())
+	Expect(comparison.Tables).NotTo(BeNil())
+	counts := map[string][2]int{}
+	for _, t := range comparison.Tables {
+		if t.Missing.Count+t.Changed.Count > 0 {
+			counts[t.Table] = [2]int{t.Missing.Count, t.Changed.Count}
+		}
+	}
+	return counts
 }

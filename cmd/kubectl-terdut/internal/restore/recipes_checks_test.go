@@ -1,52 +1,44 @@
 package restore
 
 import (
-	"os"
-	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
-	"strings"
 
 	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/repair"
 )
 
-// The files that "Compare the rows" writes.
-const (
-	missingRows   = "missing.txt"
-	differentRows = "different.txt"
-)
-
-var (
-	// listedRow matches a line of those files. It captures the table, and the first column of the key if that is a number.
-	listedRow = regexp.MustCompile(`(?m)^(.+)\t\((-?\d*)`)
-	// remainingRows captures the count with which "Undo an UPDATE" ends. It does not match if no row remains.
-	remainingRows = regexp.MustCompile(`remaining \|.*\n.*\n +(\d+) \|`)
-)
+// firstNumber captures the first column of a key if that is a number.
+var firstNumber = regexp.MustCompile(`^\((-?\d*)`)
 
 // rowCounts is a number of rows by table.
 type rowCounts map[string]int
 
-// compareRows runs "Compare the rows", and returns its output.
-func (in *incident) compareRows(from string) string {
-	in.t.Helper()
-	return in.run("from=" + from + "\n" + in.block("Compare the rows", "rows.sql"))
-}
+func missingRows(d repair.Difference) []repair.Rows { return []repair.Rows{d.Missing} }
 
-// unexplained runs "Compare the rows", and counts the rows in one of its files that the service has not updated or deleted.
-func (in *incident) unexplained(from, file string) rowCounts {
+func differentRows(d repair.Difference) []repair.Rows { return []repair.Rows{d.Missing, d.Changed} }
+
+// unexplained compares the rows with a copy, and counts the selected differences that the service has not caused.
+func (in *incident) unexplained(from string, selected func(repair.Difference) []repair.Rows) rowCounts {
 	in.t.Helper()
-	in.compareRows(from)
-	list, err := os.ReadFile(filepath.Join(in.directory, file))
+	databases := in.withCopy(from)
+	all, err := databases.Compare(in.t.Context(), "")
 	in.Expect(err).NotTo(HaveOccurred())
+	in.Expect(all.Notes).To(BeEmpty())
 	counts := rowCounts{}
-	for _, match := range listedRow.FindAllStringSubmatch(string(list), -1) {
-		key := rowKey{table: match[1]}
-		key.id, _ = strconv.Atoi(match[2]) // 0 is the ID of no row
-		if key.table == "events_december" || key.table == "support.old_events" {
-			key.table = "events"
-		}
-		if !in.changed.Has(key) {
-			counts[key.table]++
+	for _, table := range all.Tables {
+		listed, listErr := databases.Compare(in.t.Context(), table.Table)
+		in.Expect(listErr).NotTo(HaveOccurred())
+		for _, rows := range selected(listed.Tables[0]) {
+			explained := slices.DeleteFunc(rows.Keys, func(key string) bool {
+				id, _ := strconv.Atoi(firstNumber.FindStringSubmatch(key)[1]) // 0 is the ID of no row
+				return !in.changed.Has(rowKey{table.Table, id})
+			})
+			if count := int(rows.Count) - len(explained); count > 0 {
+				counts[table.Table] += count
+			}
 		}
 	}
 	return counts
@@ -55,20 +47,7 @@ func (in *incident) unexplained(from, file string) rowCounts {
 // schemaDifferences runs "Compare the schemas", and returns its output. The check must fail if and only if it has any.
 func (in *incident) schemaDifferences() string {
 	in.t.Helper()
-	output, err := in.try("from=" + copyName + "\n" + in.block("Compare the schemas", "diff"))
+	output, err := in.try(in.block("Compare the schemas", "diff"))
 	in.Expect(err != nil).To(Equal(output != ""), "%v\n%s", err, output)
 	return output
-}
-
-// remaining returns the number of rows that still differ from the copy, according to the output of "Undo an UPDATE".
-func (in *incident) remaining(output string) int {
-	in.t.Helper()
-	if strings.Contains(output, "(0 rows)") {
-		return 0
-	}
-	match := remainingRows.FindStringSubmatch(output)
-	in.Expect(match).NotTo(BeNil(), output)
-	count, err := strconv.Atoi(match[1])
-	in.Expect(err).NotTo(HaveOccurred())
-	return count
 }

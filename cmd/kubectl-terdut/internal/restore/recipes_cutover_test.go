@@ -21,7 +21,9 @@ func cutOverAndFetch(in *incident) {
 	in.serve()
 	for _, table := range shopTables {
 		in.Expect(in.unexplained(oldDatabase, missingRows)).To(HaveKey(table.name))
-		in.runTwice(in.block("Fetch the later rows", "count", "orders", table.name) + in.insertion())
+	}
+	for _, table := range shopTables {
+		in.repair(in.block("Fetch the later rows", "terdut repair", "orders", table.name))
 	}
 	in.Expect(in.unexplained(oldDatabase, missingRows)).To(BeEmpty())
 	in.expectRepaired()

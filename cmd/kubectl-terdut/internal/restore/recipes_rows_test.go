@@ -1,36 +1,60 @@
 package restore
 
 import (
-	"fmt"
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 
+	"github.com/jackc/pgx/v5"
 	. "github.com/onsi/gomega"
 
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/repair"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 )
 
-// selection returns "Select the rows" for a table and a condition. It enters the condition with read, as the guide advises.
-func (in *incident) selection(table, rows string) string {
-	read := page.InlineCode(in.t, guidePage, "Select the rows", "read ")
-	variables := fmt.Sprintf("table='%s'\n%s <<'EOF'\n%s\nEOF", table, read, rows)
-	return in.block("Select the rows", "count", "table=orders rows='true'", variables)
+// withCopy connects the engine of the repair command to the shop and to another Application.
+func (in *incident) withCopy(from string) repair.Databases {
+	connect := func(app string) *pgx.Conn {
+		url, err := os.ReadFile(filepath.Join(in.directory, app+".url"))
+		in.Expect(err).NotTo(HaveOccurred())
+		db, err := pgx.Connect(in.t.Context(), string(url))
+		in.Expect(err).NotTo(HaveOccurred())
+		in.t.Cleanup(func() { in.Expect(db.Close(context.Background())).To(Succeed()) })
+		return db
+	}
+	return repair.Databases{Target: connect("shop"), Copy: connect(from), Status: terminal.New(io.Discard)}
 }
 
-// undo returns "Undo an UPDATE" for a column and the expression that the accident assigned.
-func (in *incident) undo(column, wrong string) string {
-	variables := fmt.Sprintf("column='%s' wrong='%s'", column, strings.ReplaceAll(wrong, "'", `'\''`))
-	return in.block("Undo an UPDATE", "UPDATE", `column=status wrong="'cancelled'"`, variables)
+// repair applies a repair command of the guide twice, and lets the service write after each run. If a flag is repeated,
+// the last value wins.
+func (in *incident) repair(command string) {
+	in.t.Helper()
+	words := strings.Split(in.run(`kubectl() { printf '%s\n' "$@"; };`+command), "\n")
+	flags := map[string]string{}
+	for pair := range slices.Chunk(words[3:len(words)-1], 2) {
+		flags[pair[0]] = pair[1]
+	}
+	databases := in.withCopy(flags["--from"])
+	request := repair.Request{
+		Table: flags["--table"], Where: flags["--where"], Column: flags["--column"], Wrong: flags["--wrong"], Apply: true,
+	}
+	for range 2 {
+		in.Expect(databases.Repair(in.t.Context(), request)).To(HaveField("Applied", true))
+		in.serve()
+	}
 }
-
-// insertion returns "Restore deleted rows".
-func (in *incident) insertion() string { return in.block("Restore deleted rows", "INSERT") }
 
 func droppedColumn(in *incident) {
 	in.damage(`ALTER TABLE "User" DROP email`, "")
 	in.restore("Restore a copy")
 	in.exec(in.live, `ALTER TABLE "User" ADD email text`)
 	in.Expect(in.unexplained(copyName, differentRows)).To(Equal(rowCounts{users: 100}))
-	in.Expect(in.remaining(in.runTwice(in.selection(users, "true") + in.undo("email", "NULL")))).To(BeZero())
+	undo := strings.TrimSpace(in.block("Undo an UPDATE", "--column", "orders", "User", "status", "email"))
+	in.repair(undo + " " + page.InlineCode(in.t, guidePage, "Restore a column", "--wrong"))
 	in.Expect(in.unexplained(copyName, differentRows)).To(BeEmpty())
 	in.expectRightRows()
 

@@ -92,6 +92,8 @@ func (p *Plan) NextSteps() string {
 		p.Copy.Name + " is ready. " + laterRows,
 		"Check that the copy contains the data from just before the damage:",
 		"  kubectl terdut psql " + theCopy,
+		"See which rows are missing or changed:",
+		fmt.Sprintf("  kubectl terdut repair -n %s %s --from %s", p.Copy.Namespace, p.Original.Name, p.Copy.Name),
 		"To recover individual rows or tables, see " + guide + "#choose-the-recipe",
 		"Or prepare the copy to replace the whole database:",
 		"  " + p.command(p.Copy.Name, p.moment.String(), true),

@@ -22,7 +22,6 @@ var (
 	restoreACopy   = section{"services/restore.md", "Restore a copy"}
 	restoreATable  = section{"services/restore.md", "Restore a table"}
 	moveSequences  = section{"services/restore.md", "Move the sequences ahead"}
-	selectRows     = section{"services/restore.md", "Select the rows"}
 	restoreRows    = section{"services/restore.md", "Restore deleted rows"}
 	compareRows    = section{"services/restore.md", "Compare the rows"}
 	goBackInTime   = section{"services/restore.md", "Take the whole database back in time"}

@@ -92,7 +92,7 @@ func (t *team) switchToCopy(ctx context.Context, duplicate application, moment t
 	Expect(t.run(ctx, `kubectl terdut psql shop-old -- -c "SELECT id FROM writes WHERE id = '`+later+`'"`)).To(ContainSubstring(later))
 	Eventually(ctx, t.run).WithTimeout(time.Minute).WithArguments(goBackInTime.block("pg_stat_activity")).
 		Should(ContainSubstring("(0 rows)"), "a client still uses the old database")
-	Expect(t.run(ctx, "from=shop-old\n"+compareRows.block("rows.sql"))).To(MatchRegexp(`missing:\n +\d+ writes\n`))
+	Expect(t.run(ctx, compareRows.block("terdut repair", copyOnPage, "shop-old"))).To(MatchRegexp(`(?m)^writes +[1-9]`))
 }
 
 // manifestWith returns the Application with another database block.
@@ -139,13 +139,14 @@ func (t *team) deleteRows(ctx context.Context, production application) {
 	instances := production.instanceUIDs(ctx)
 
 	second := t.restoreMoment(ctx, production, moment)
-	t.run(ctx, selectRows.block("count", copyOnPage, second.name(), "true", "id <= 300")+restoreRows.block("INSERT"))
+	t.run(ctx, restoreRows.block("terdut repair", copyOnPage, second.name(), "customers", "orders", "100'", "300' --apply"))
 	t.publishOutage("deleted-rows", moment)
 	rows, err := production.sql(ctx, "SELECT id FROM orders")
 	Expect(err).NotTo(HaveOccurred())
 	t.expectNoLoss(orders + added - len(rows) + len(t.logs.attempts(t.app, moment).missingIn(ctx, production)))
 	Expect(production.instanceUIDs(ctx)).To(Equal(instances))
-	Expect(t.run(ctx, "from="+second.name()+"\n"+compareRows.block("rows.sql"))).To(Equal("missing:\ndifferent:\n"))
+	Expect(t.run(ctx, compareRows.block("terdut repair", copyOnPage, second.name()))).
+		To(MatchRegexp(`NEW\norders +0 +0 +%d\n(writes +0 +0 +\d+\n)?These`, added))
 
 	t.run(ctx, "kubectl patch sapp "+second.name()+` --type=merge -p '{"spec": {"database": {"restore": {"time": null}}}}'`)
 	Expect(t.run(ctx, "kubectl terdut status --wait "+second.name())).To(HavePrefix("Application %s has not restored", second))
