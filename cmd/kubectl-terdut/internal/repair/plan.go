@@ -113,8 +113,10 @@ func (r *repairer) planRows(source *relation) {
 
 // stageMissing stages the rows of the inbox that pass a filter and that the target lacks. It returns their number.
 func (r *repairer) stageMissing(t *table, filter string) int64 {
-	count := r.exec(r.Target, `INSERT INTO %[1]s SELECT s.*, %[2]d FROM %[3]s s WHERE %[4]s
-		AND NOT EXISTS (SELECT FROM %[5]s l WHERE %[6]s) AND NOT EXISTS (SELECT FROM %[1]s o WHERE o.%[7]s = s.%[7]s);
+	// Without MATERIALIZED, the check for each row could scan the rows that this statement has already inserted.
+	count := r.exec(r.Target, `WITH staged AS MATERIALIZED (SELECT %[7]s FROM %[1]s)
+		INSERT INTO %[1]s SELECT s.*, %[2]d FROM %[3]s s WHERE %[4]s AND NOT EXISTS (SELECT FROM %[5]s l WHERE %[6]s)
+		AND NOT EXISTS (SELECT FROM staged WHERE %[7]s = s.%[7]s);
 		ANALYZE %[1]s`, t.rows, t.batches, t.inbox, filter, t.target.from(), t.match(), originColumn)
 	if count > 0 {
 		t.batches++

@@ -51,7 +51,7 @@ func (r *repairer) skipConflicts() {
 // is damage that remains, so it becomes a link, which is then reported as skipped.
 func (r *repairer) clear(ref *reference) {
 	t := ref.child
-	r.exec(r.Target, "INSERT INTO %s SELECT %s, %s, NULL, %d FROM %s s WHERE %s AND %s",
+	r.exec(r.Target, "INSERT INTO %s SELECT %s, %s, NULL, %d FROM %s s WHERE %s AND %s; ANALYZE %[1]s",
 		t.links, t.target.columnNames(), originColumn, ref.number, t.rows, isActive, ref.hasSkippedParent())
 	var count int64
 	for _, condition := range []string{ref.lacksParent(), ref.hasSkippedParent()} {
