@@ -49,7 +49,7 @@ func (p *plugin) repair() *cobra.Command {
 			ctx, stop := untilSignal(cmd.Context())
 			defer stop()
 			err := p.runRepair(ctx, args, options)
-			if err != nil && ctx.Err() != nil {
+			if err != nil && ctx.Err() != nil && !errors.Is(err, errFinding) {
 				p.complain("interrupted: %s", explain(err))
 				os.Exit(exitInterrupted)
 			}
@@ -62,7 +62,7 @@ func (p *plugin) repair() *cobra.Command {
 	flags.StringVar(&options.Where, "where", "", "SQL condition that selects rows in the copy; true selects all")
 	flags.StringVar(&options.Column, "column", "", "column to restore in the selected rows")
 	flags.StringVar(&options.Wrong, "wrong", "", "SQL expression that the faulty UPDATE assigned; other values are kept")
-	flags.BoolVar(&options.overwrite, "overwrite", false, "restore the column whatever its value, which also undoes later changes")
+	flags.BoolVar(&options.overwrite, "overwrite", false, "restore the column in any case, which also undoes later changes")
 	flags.BoolVar(&options.TrustIDs, "trust-ids", false, "repair even if IDs may have been reused for other rows")
 	flags.BoolVar(&options.Apply, "apply", false, "write the changes")
 	return cmd
@@ -135,7 +135,7 @@ func (p *plugin) runRepair(ctx context.Context, args []string, options repairOpt
 func (p *plugin) warnBeforeRepair(ctx context.Context, target *steward.Application, from string) {
 	isMigrating := func(c metav1.Condition) bool { return c.Reason == steward.ReasonMigrationInProgress }
 	if slices.ContainsFunc(target.Status.Conditions, isMigrating) {
-		p.complain("warning: a migration of %s is running. It and this command can block each other, and the service.", target.Name)
+		p.complain("warning: a migration of %s is running. A repair can block it, and with it the service.", target.Name)
 	}
 	all := &steward.ApplicationList{}
 	if !restore.IsCopy(target) || p.api.List(ctx, all, client.InNamespace(target.Namespace)) != nil {

@@ -73,8 +73,10 @@ func TestRepairRejectsIncompleteFlags(t *testing.T) {
 
 func TestRepairRefusesDatabases(t *testing.T) {
 	const podsOnOldDatabase = `{apiVersion: apps/v1, kind: Deployment,
-		metadata: {name: other, namespace: payments, ownerReferences: [{apiVersion: v1, kind: Application, name: other, uid: other, controller: true}]},
-		spec: {template: {spec: {containers: [{name: other, env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: other-db-app, key: uri}}}]}]}}}}`
+		metadata: {name: other, namespace: payments,
+			ownerReferences: [{apiVersion: v1, kind: Application, name: other, uid: other, controller: true}]},
+		spec: {template: {spec: {containers: [{name: other,
+			env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: other-db-app, key: uri}}}]}]}}}}`
 	for spec, want := range map[string]string{
 		"workload: {image: other}":                                             "other has no database",
 		"database: {}":                                                         "no running primary. See kubectl terdut status",

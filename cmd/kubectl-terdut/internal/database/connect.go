@@ -49,7 +49,7 @@ func FindPrimary(ctx context.Context, c client.Reader, app *steward.Application)
 		return nil, fmt.Errorf("%s is in a cutover from %s to %s. Finish or revert the cutover first. See %s",
 			app.Name, Name(usage.Running), Name(secret), status)
 	case spec.Provider(secret) == "":
-		return nil, fmt.Errorf("the database of %s is external, so it has no pod to connect to. Use its provider's tools", app.Name)
+		return nil, fmt.Errorf("the database of %s is external, so it cannot be reached. Use its provider's tools", app.Name)
 	}
 	pods := &corev1.PodList{}
 	labels := spec.DatabasePods(&steward.Application{ObjectMeta: metav1.ObjectMeta{Name: spec.Provider(secret)}})

@@ -31,7 +31,8 @@ func Dial(config *rest.Config, pod *corev1.Pod, port int) (net.Conn, error) {
 	}
 	// Prefer SPDY for the same reason as Exec does: one side may not read for minutes.
 	direct := spdy.NewDialerForStreaming(upgrader, &http.Client{Transport: transport}, http.MethodPost, address)
-	tunnel, _, err := portforward.NewFallbackDialerForStreaming(direct, websocket, isNotUpgraded).Dial(portforward.PortForwardProtocolV1Name)
+	dialer := portforward.NewFallbackDialerForStreaming(direct, websocket, isNotUpgraded)
+	tunnel, _, err := dialer.Dial(portforward.PortForwardProtocolV1Name)
 	if err != nil {
 		return nil, err
 	}

@@ -100,6 +100,13 @@ func TestDeletedUserSignsUpAgain(t *testing.T) {
 	}))
 }
 
+func TestUniqueIndexWithEqualNulls(t *testing.T) {
+	in := newIncident(t, `CREATE TABLE a (id int PRIMARY KEY, strict int UNIQUE NULLS NOT DISTINCT, lenient int UNIQUE);
+		INSERT INTO a VALUES (1, NULL, 1), (2, 2, NULL)`)
+	in.damage("DELETE FROM a; INSERT INTO a VALUES (3, NULL, NULL)")
+	in.Expect(in.repair(Request{Table: "a", Where: "true"}).Skips).To(ConsistOf(skipped("a", "a_strict_key", "(1)")))
+}
+
 func TestChildrenThatCannotBeRelinked(t *testing.T) {
 	in := newIncident(t, forum+`CREATE TABLE clicks (post_id int REFERENCES posts ON DELETE SET NULL, n int);
 		CREATE TABLE shares (post_id int REFERENCES posts, n int);
@@ -184,7 +191,8 @@ func TestIdentityGeneratedColumnsPartitionsAndUniqueIndex(t *testing.T) {
 func TestColumnAddedOrDropped(t *testing.T) {
 	in := newIncident(t, forum)
 	in.damage(deleteFirstUser)
-	in.serve("ALTER TABLE users ADD plan text NOT NULL DEFAULT 'free'; ALTER TABLE posts DROP score; DROP TABLE views; CREATE TABLE news ()")
+	in.serve("ALTER TABLE users ADD plan text NOT NULL DEFAULT 'free'; ALTER TABLE posts DROP score")
+	in.serve("DROP TABLE views; CREATE TABLE news ()")
 	in.Expect(in.compare("")).To(And(haveNote("users.plan", "new"), haveNote("posts.score", "missing"),
 		haveNote("views", "missing"), haveNote("news", "new")))
 	in.Expect(in.repair(firstUser)).To(And(

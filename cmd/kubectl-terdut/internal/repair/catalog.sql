@@ -17,14 +17,14 @@ SELECT to_jsonb(relation) FROM (
           LIMIT 1))
       FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum) AS columns,
     ARRAY(
-      SELECT jsonb_build_object('name', indexrelid::regclass, 'predicate', coalesce(pg_get_expr(indpred, c.oid), 'true'),
-        'nullsAreEqual', to_jsonb(i) -> 'indnullsnotdistinct',
+      SELECT jsonb_build_object('name', indexrelid::regclass, 'predicate', coalesce(min(pg_get_expr(indpred, c.oid)), 'true'),
+        'nullsAreEqual', every(to_jsonb(i) @> '{"indnullsnotdistinct": true}'),
         'expressions', string_agg(pg_get_indexdef(indexrelid, place, false), ', ' ORDER BY place),
-        'key', CASE WHEN indpred IS NULL AND every(attnotnull IS TRUE) THEN array_agg(attname ORDER BY place) END)
+        'key', CASE WHEN every(indpred IS NULL AND attnotnull IS TRUE) THEN array_agg(attname ORDER BY place) END)
       FROM pg_index i CROSS JOIN generate_series(1, indnkeyatts) place
         LEFT JOIN pg_attribute ON (attrelid, attnum) = (c.oid, indkey[place - 1])
       WHERE indrelid = c.oid AND indisunique AND indisvalid
-      GROUP BY indexrelid, to_jsonb(i) -> 'indnullsnotdistinct' ORDER BY indisprimary DESC, indexrelid) AS indexes,
+      GROUP BY indexrelid, indisprimary ORDER BY indisprimary DESC, indexrelid) AS indexes,
     ARRAY(
       SELECT jsonb_build_object('parent', coalesce(pg_partition_root(confrelid), confrelid)::oid::bigint,
         'onDelete', confdeltype, 'columns', array_agg(own.attname ORDER BY place),
@@ -34,7 +34,8 @@ SELECT to_jsonb(relation) FROM (
       FROM pg_constraint f CROSS JOIN generate_subscripts(conkey, 1) place
         JOIN pg_attribute own ON (own.attrelid, own.attnum) = (conrelid, conkey[place])
         JOIN pg_attribute other ON (other.attrelid, other.attnum) = (confrelid, confkey[place])
-      WHERE conrelid = c.oid AND contype = 'f' AND conparentid = 0 GROUP BY f.oid ORDER BY f.oid) AS "foreignKeys",
+      WHERE conrelid = c.oid AND contype = 'f' AND conparentid = 0
+      GROUP BY f.oid, confrelid, confdeltype ORDER BY f.oid) AS "foreignKeys",
     -- The bits 4 and 16 of tgtype stand for INSERT and UPDATE.
     ARRAY(SELECT tgname FROM pg_trigger
       WHERE tgrelid = c.oid AND NOT tgisinternal AND tgenabled IN ('O', 'A') AND tgtype & 20 <> 0) AS triggers

@@ -61,10 +61,11 @@ func (r *repairer) load(t *table, columns names, wrong, from string) int64 {
 // withRelated finds the rows in the copy of a table whose columns match some staged rows. If there are any, it calls use
 // with a FROM clause that selects them.
 func (r *repairer) withRelated(staged *table, values names, filter string, t *table, columns names, use func(from string)) {
-	r.exec(r.Copy, "SAVEPOINT related; CREATE TABLE pg_temp.repair_keys AS SELECT %s FROM %s WITH NO DATA", values, staged.copy.from())
-	r.pipe(r.Target, fmt.Sprintf("SELECT DISTINCT %s FROM %s s WHERE %s", values, staged.rows, filter), r.Copy, "pg_temp.repair_keys")
-	r.exec(r.Copy, "ANALYZE pg_temp.repair_keys")
-	from := fmt.Sprintf("%s WHERE (%s) IN (TABLE pg_temp.repair_keys)", t.copy.from(), columns)
+	const keys = "pg_temp.repair_keys"
+	r.exec(r.Copy, "SAVEPOINT related; CREATE TABLE %s AS SELECT %s FROM %s WITH NO DATA", keys, values, staged.copy.from())
+	r.pipe(r.Target, fmt.Sprintf("SELECT DISTINCT %s FROM %s s WHERE %s", values, staged.rows, filter), r.Copy, keys)
+	r.exec(r.Copy, "ANALYZE %s", keys)
+	from := fmt.Sprintf("%s WHERE (%s) IN (TABLE %s)", t.copy.from(), columns, keys)
 	if value[int64](r.session, r.Copy, "SELECT count(*) FROM %s", from) > 0 {
 		use(from)
 	}
@@ -93,13 +94,16 @@ func (r *repairer) planRows(source *relation) {
 		for _, ref := range r.references {
 			if ref.parent == parent && ref.fitsCopy() {
 				r.Status.Progress("following foreign keys to %s", parent.name)
-				r.withRelated(parent, ref.ParentColumns, isNew, ref.child, ref.Columns, func(from string) { r.stageChildren(ref, from) })
+				r.withRelated(parent, ref.ParentColumns, isNew, ref.child, ref.Columns, func(from string) {
+					r.stageChildren(ref, from)
+				})
 			}
 		}
 	}
 	for _, t := range r.staged {
 		// A row without a key may have been reported through one foreign key, and found missing through another.
-		r.exec(r.Target, "DELETE FROM %[1]s WHERE %[3]s IN (SELECT %[3]s FROM %[2]s); ANALYZE %[1]s", t.links, t.rows, originColumn)
+		r.exec(r.Target, "DELETE FROM %[1]s WHERE %[3]s IN (SELECT %[3]s FROM %[2]s); ANALYZE %[1]s",
+			t.links, t.rows, originColumn)
 	}
 	for _, ref := range r.references {
 		if ref.child.batches > 0 && ref.fitsCopy() && ref.fitsTarget() {
@@ -159,7 +163,8 @@ func (r *repairer) stageChildren(ref *reference, from string) {
 
 // isCleared is the condition that the reference of the live row l was set to NULL, and is otherwise that of s.
 func (r *reference) isCleared() string {
-	return fmt.Sprintf("num_nulls(%s) > 0 AND %s", r.Columns.of("l"), r.Columns.each("(l.%[1]s IS NULL OR l.%[1]s = s.%[1]s)", " AND "))
+	isCompatible := r.Columns.each("(l.%[1]s IS NULL OR l.%[1]s = s.%[1]s)", " AND ")
+	return fmt.Sprintf("num_nulls(%s) > 0 AND %s", r.Columns.of("l"), isCompatible)
 }
 
 // noteChanged notes the rows of the inbox whose ID belongs to a different row in the target. The service may have

@@ -270,9 +270,14 @@ func (h *history) checkTable(t *randomTable, skips []Skip) {
 	original := read(h.query(h.copy, query))
 	keys := read(h.query(h.copy, fmt.Sprintf("SELECT n || ' ' || left(ROW(%s)::text, 200) FROM %s t", key, t.name)))
 
-	for _, number := range slices.Concat(slices.Collect(maps.Keys(live)), slices.Collect(maps.Keys(control)), slices.Collect(maps.Keys(keys))) {
-		isReported := slices.ContainsFunc(skips, func(s Skip) bool { return s.Table == t.name.display() && slices.Contains(s.Keys, keys[number]) })
-		description := fmt.Sprintf("row %s of %s is %q, and %q in the control database", number, t.name, live[number], control[number])
+	numbers := maps.Clone(original)
+	maps.Copy(numbers, live)
+	maps.Copy(numbers, control)
+	for number := range numbers {
+		isReported := slices.ContainsFunc(skips, func(s Skip) bool {
+			return s.Table == t.name.display() && slices.Contains(s.Keys, keys[number])
+		})
+		description := fmt.Sprintf("row %s of %s is %q, and should be %q", number, t.name, live[number], control[number])
 		if live[number] != control[number] {
 			h.Expect(isReported).To(BeTrue(), "not reported: %s", description)
 		} else if control[number] == original[number] {

@@ -117,7 +117,7 @@ func (r *repairer) checkSequences() {
 		}
 		for _, c := range t.target.Columns {
 			if c.IsNotNull && !c.HasDefault && slices.Contains(t.added, c.Name) {
-				r.fail("%s.%s needs a value, but the copy lacks that column. Run the same migration on %s, and repeat the command",
+				r.fail("%s.%s needs a value, which the copy lacks. Run the same migration on %s, and repeat the command",
 					t.name, c.Name.display(), r.CopyName)
 			}
 			if c.Sequence != nil && !c.Sequence.Cycles && slices.Contains(t.shared, c.Name) {

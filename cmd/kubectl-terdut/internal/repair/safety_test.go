@@ -102,7 +102,10 @@ func TestConcurrentWritesWin(t *testing.T) {
 		accident, write string
 		request         Request
 	}{
-		{"UPDATE posts SET score = 0", "UPDATE posts SET score = 7 WHERE id = 2", Request{Table: "posts", Where: "true", Column: "score", Wrong: "0"}},
+		{
+			"UPDATE posts SET score = 0", "UPDATE posts SET score = 7 WHERE id = 2",
+			Request{Table: "posts", Where: "true", Column: "score", Wrong: "0"},
+		},
 		{deleteFirstUser, "UPDATE reports SET post_id = 3 WHERE id = 2", firstUser},
 	} {
 		in.damage(c.accident)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/jackc/pgx/v5"
 )
@@ -71,6 +72,17 @@ func (r *relation) display() string {
 		return r.Name.display()
 	}
 	return r.Schema.display() + "." + r.Name.display()
+}
+
+// isCalled reports whether a user's text names the relation. Quotes and the schema public are optional.
+func (r *relation) isCalled(typed string) bool {
+	spellings := []string{string(r.Name), r.Name.String()}
+	for _, schema := range []string{string(r.Schema), r.Schema.String()} {
+		if rest, found := strings.CutPrefix(typed, schema+"."); found && slices.Contains(spellings, rest) {
+			return true
+		}
+	}
+	return r.Schema == "public" && slices.Contains(spellings, typed)
 }
 
 // columnNames returns nil if the table does not exist.
@@ -173,13 +185,14 @@ func (s *session) pair(inTarget, inCopy map[int64]*relation) {
 	for _, catalog := range []map[int64]*relation{inTarget, inCopy} {
 		for _, oid := range slices.Sorted(maps.Keys(catalog)) {
 			for _, key := range catalog[oid].ForeignKeys {
-				s.addReference(&reference{key, byName[catalog[oid].display()], byName[catalog[key.Parent].display()], len(s.references)})
+				s.addReference(key, byName[catalog[oid].display()], byName[catalog[key.Parent].display()])
 			}
 		}
 	}
 }
 
-func (s *session) addReference(r *reference) {
+func (s *session) addReference(key foreignKey, child, parent *table) {
+	r := &reference{foreignKey: key, child: child, parent: parent, number: len(s.references)}
 	isSame := func(o *reference) bool { return o.child == r.child && o.parent == r.parent && o.match() == r.match() }
 	if !slices.ContainsFunc(s.references, isSame) {
 		s.references = append(s.references, r)
@@ -205,16 +218,14 @@ func (t *table) pairColumns() {
 }
 
 // find returns the table that the user named, and the relation in the copy that the name denotes, which may be one of
-// its partitions. The name is only compared with the catalog, so quotes are optional.
+// its partitions. The name is only compared with the catalog, and never becomes part of a statement.
 func (s *session) find(typed string) (*table, *relation) {
 	for _, t := range s.tables {
 		if t.copy == nil {
 			continue
 		}
 		for _, r := range append([]*relation{t.copy}, t.copy.partitions...) {
-			unquoted := string(r.Schema) + "." + string(r.Name)
-			isPublic := r.Schema == "public" && slices.Contains([]string{string(r.Name), r.Name.String(), "public." + r.display()}, typed)
-			if !isPublic && !slices.Contains([]string{r.display(), r.sql(), unquoted}, typed) {
+			if !r.isCalled(typed) {
 				continue
 			}
 			if t.target == nil {

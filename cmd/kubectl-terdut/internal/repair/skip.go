@@ -55,7 +55,8 @@ func (r *repairer) clear(ref *reference) {
 		t.links, t.target.columnNames(), originColumn, ref.number, t.rows, isActive, ref.hasSkippedParent())
 	var count int64
 	for _, condition := range []string{ref.lacksParent(), ref.hasSkippedParent()} {
-		count += r.exec(r.Target, "UPDATE %s s SET %s WHERE %s AND %s", t.rows, ref.Cleared.each("%s = NULL", ", "), isActive, condition)
+		count += r.exec(r.Target, "UPDATE %s s SET %s WHERE %s AND %s",
+			t.rows, ref.Cleared.each("%s = NULL", ", "), isActive, condition)
 	}
 	if count > 0 {
 		r.note("%s: %s is set to NULL in %s, because the parent in %s is gone or skipped.",
@@ -75,7 +76,8 @@ func (r *repairer) skip(temporary, condition, reason, example string) int64 {
 }
 
 func (r *repairer) skipOrphans(ref *reference, temporary, filter string) int64 {
-	return r.skip(temporary, filter+" AND "+ref.hasSkippedParent(), "the parent in "+ref.parent.name+" is skipped", ref.parentID())
+	reason := "the parent in " + ref.parent.name + " is skipped"
+	return r.skip(temporary, filter+" AND "+ref.hasSkippedParent(), reason, ref.parentID())
 }
 
 // skipDuplicates marks the rows whose value in a unique index belongs to a live row that the repair does not change.

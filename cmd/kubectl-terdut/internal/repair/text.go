@@ -81,8 +81,9 @@ func (r *Result) Text(request Request, target string) string {
 	case request.Column != "":
 		lines = append(lines, fmt.Sprintf("Updated %s in %s.", countRows(total.Updated), target))
 	default:
-		lines = append(lines, fmt.Sprintf("Inserted %s and relinked %d in %s.", countRows(total.Inserted), total.Relinked, target),
-			"Compare again: tables without foreign keys were not followed, and counters that the service maintains were not updated.")
+		lines = append(lines,
+			fmt.Sprintf("Inserted %s and relinked %d in %s.", countRows(total.Inserted), total.Relinked, target),
+			"Compare again: tables without foreign keys were not followed, and the service's own counters were not updated.")
 	}
 	return fmt.Sprintf("The condition matches %s in the copy, of which %s lacks %d.\n", countRows(r.Matched), target, r.Missing) +
 		terminal.Table(header, counts) + strings.Join(lines, "\n") + "\n"

@@ -161,7 +161,8 @@ func (r *repairer) reset(t *table) int64 {
 		return 0
 	}
 	if len(r.result.Skips) > 0 {
-		r.note("%s: triggers changed %s, which was reset to the copy's value. A counter may include skipped rows.", t.name, changed.display())
+		r.note("%s: triggers changed %s, which was reset to the copy's value. A counter may include skipped rows.",
+			t.name, changed.display())
 	}
 	return r.exec(r.Target, "UPDATE %s l SET %s FROM %s s WHERE %s AND %s AND %s",
 		t.target.from(), changed.each("%[1]s = s.%[1]s", ", "), t.rows, isActive, t.match(), changed.differ())
