@@ -69,6 +69,9 @@ func TestHelpExamples(t *testing.T) {
 		if command == "restore" {
 			d.backdateFirstBackup()
 		}
+		if command == "repair" {
+			d.addCopyAndPrimaries()
+		}
 		for _, match := range regexp.MustCompile(`(?m)^  ([^#\n].*)$`).FindAllStringSubmatch(examples[1], -1) {
 			t.Run(match[1], func(t *testing.T) { d.try(t, match[1]) })
 		}
@@ -164,6 +167,19 @@ func (d *desk) backdateFirstBackup() {
 	d.Eventually(func() string { return d.Field(d.app, "{.status.database.firstRecoverabilityPoint}") }).Should(Equal(first))
 }
 
+// addCopyAndPrimaries creates the copy that the examples of repair name, and a running primary for it and for the shop.
+func (d *desk) addCopyAndPrimaries() {
+	const primary = `{apiVersion: v1, kind: Pod, spec: {containers: [{name: postgres, image: postgres}]},
+		metadata: {namespace: TENANT, name: primary-of-%[1]s, labels: {cnpg.io/cluster: %[1]s-db, cnpg.io/instanceRole: primary}}}`
+	restored := parse(d.Install, application(d.Tenant, "shop-dec20-1401", "tier: development, database: {}"))
+	d.Create(restored)
+	settle(d.Install, restored, "Ready")
+	for _, app := range []string{"shop", "shop-dec20-1401"} {
+		d.Create(parse(d.Install, fmt.Sprintf(primary, app)))
+		kubectl(d.t, `patch -n %s pod/primary-of-%s --subresource=status --type=merge -p '{"status":{"phase":"Running"}}'`, d.Tenant, app)
+	}
+}
+
 // try runs one example, and answers its question with yes.
 func (d *desk) try(t *testing.T, example string) {
 	t.Helper()
@@ -196,6 +212,11 @@ func (d *desk) try(t *testing.T, example string) {
 		}
 	}
 	g.Eventually(ended).Should(Receive())
+	if strings.Contains(example, " repair ") {
+		// Without a kubelet, the command ends at the port-forward. The part repair of make interop goes further.
+		g.Expect(string(output.Contents())).To(ContainSubstring("pod primary-of-shop does not have a host assigned"))
+		return
+	}
 	codes := []int{0}
 	if strings.Contains(example, " doctor") || strings.Contains(example, " status ") {
 		codes = append(codes, 2) // it has found what needs a person
