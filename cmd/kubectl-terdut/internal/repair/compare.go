@@ -100,7 +100,7 @@ func (s *session) compare(t *table, limit int) Difference {
 	if s.err != nil {
 		return found
 	}
-	s.Status.Progress("comparing %s", t.name)
+	s.progress("comparing %s", t.name)
 	hash := fmt.Sprintf("hashtextextended(%s, 0)", t.shared.text("l"))
 	key := t.key.text("l")
 	if len(t.key) == 0 {

@@ -74,7 +74,7 @@ func (r *repairer) withRelated(staged *table, values names, filter string, t *ta
 
 // selection returns the FROM clause for the user's condition. The line break ends a comment in the condition.
 func (r *repairer) selection(source *relation) string {
-	r.Status.Progress("selecting rows of %s", r.root.name)
+	r.progress("selecting rows of %s", r.root.name)
 	return fmt.Sprintf("%s WHERE (%s\n)", source.from(), r.Where)
 }
 
@@ -93,7 +93,7 @@ func (r *repairer) planRows(source *relation) {
 		parent.followed = parent.batches
 		for _, ref := range r.references {
 			if ref.parent == parent && ref.fitsCopy() {
-				r.Status.Progress("following foreign keys to %s", parent.name)
+				r.progress("following foreign keys to %s", parent.name)
 				r.withRelated(parent, ref.ParentColumns, isNew, ref.child, ref.Columns, func(from string) {
 					r.stageChildren(ref, from)
 				})

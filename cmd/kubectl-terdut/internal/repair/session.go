@@ -48,7 +48,7 @@ type session struct {
 
 func (d Databases) open(ctx context.Context) *session {
 	s := &session{Databases: d, ctx: ctx}
-	s.Status.Progress("reading the schemas")
+	s.progress("reading the schemas")
 	s.pair(s.readCatalog(s.Target), s.readCatalog(s.Copy))
 	return s
 }
@@ -56,6 +56,12 @@ func (d Databases) open(ctx context.Context) *session {
 func (s *session) fail(format string, args ...any) {
 	if s.err == nil {
 		s.err = fmt.Errorf(format, args...)
+	}
+}
+
+func (s *session) progress(format string, args ...any) {
+	if s.err == nil {
+		s.Status.Progress(format, args...)
 	}
 }
 

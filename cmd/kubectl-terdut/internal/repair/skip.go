@@ -7,7 +7,7 @@ import (
 
 // skipConflicts marks the staged rows that cannot be written, and their descendants.
 func (r *repairer) skipConflicts() {
-	r.Status.Progress("checking for conflicts")
+	r.progress("checking for conflicts")
 	var required, optional []*reference
 	for _, ref := range r.references {
 		isAffected := ref.child.batches > 0 && (r.column == "" || slices.Contains(ref.Columns, r.column))

@@ -16,7 +16,7 @@ type writes struct {
 
 // write applies the plan to the target's tables, and verifies the result. It does not commit.
 func (r *repairer) write() {
-	r.Status.Progress("writing to %s", r.TargetName)
+	r.progress("writing to %s", r.TargetName)
 	// Release the locks even if the client vanishes without closing its connection.
 	r.exec(r.Target, "SET LOCAL idle_in_transaction_session_timeout = '1min'")
 	// expected starts with the current statistics, and receives the repair's own writes. The rest is due to triggers.
@@ -32,7 +32,7 @@ func (r *repairer) write() {
 			expected[t].Updated += r.update(t, t.links, ref.isLink(), ref.Columns, ref.isCleared())
 		}
 	}
-	r.Status.Progress("verifying the written rows")
+	r.progress("verifying the written rows")
 	// Run deferred triggers now, so that the checks see their effects.
 	r.exec(r.Target, "SET CONSTRAINTS ALL IMMEDIATE")
 	// Children come first, because resetting a child can change its parent again.
