@@ -35,6 +35,7 @@ commands        shared     kube-router,flux,valkey,backups,restic          barma
 restore         shared     backups                                         barman-cli-cloud
 +accidents      shared     backups                                         barman-cli-cloud
 +data-recipes   shared     backups                                         barman-cli-cloud
+repair          isolation  backups,kube-router                             barman-cli-cloud,iptables,ipset
 tekton          shared     tekton                                          -
 isolation       isolation  prometheus,kube-router,backups,traefik,valkey   barman-cli-cloud,iptables,ipset
 +sample-class   isolation  kube-router,traefik                             iptables,ipset
