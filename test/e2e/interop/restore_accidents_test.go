@@ -4,7 +4,7 @@ package interop
 
 import (
 	"context"
-	"fmt"
+	"encoding/json"
 	"strings"
 	"time"
 
@@ -19,11 +19,9 @@ import (
 const (
 	restorePage       = "services/restore.md"
 	copyOnRestorePage = "shop-dec20-1401"
-	// noRowsDiffer is the output of "Compare the rows" if the shop has every row of the copy.
-	noRowsDiffer = "missing:\ndifferent:\n"
 )
 
-// TestRecipes of the plugin has all accidents on plain PostgreSQL. These three add the archive, the pods and the role edit.
+// TestRecipes of the plugin has all recipes on plain PostgreSQL. This one adds the archive, the pods and the role edit.
 var _ = Describe("The recipes of the restore page", Label("restore", "accidents"), Ordered, ContinueOnFailure, func() {
 	const (
 		namespace = "accidents"
@@ -61,55 +59,6 @@ var _ = Describe("The recipes of the restore page", Label("restore", "accidents"
 		nextSecond(ctx) // the second of the first backup cannot be restored
 	})
 
-	It("undoes an UPDATE without WHERE, and keeps later writes", func(ctx SpecContext) {
-		const laterWrites = "UPDATE %[1]s SET status = 'shipped' WHERE id <= 10; UPDATE %[1]s SET note = 'later' WHERE id <= 20; " +
-			"DELETE FROM %[1]s WHERE id BETWEEN 21 AND 30"
-		shop.sql(ctx, "SET ROLE app; CREATE TABLE control AS TABLE orders")
-		moment := nextSecond(ctx)
-		shop.sql(ctx, "UPDATE orders SET status = 'cancelled'")
-		shop.sql(ctx, fmt.Sprintf(laterWrites, "orders"))
-		shop.sql(ctx, fmt.Sprintf(laterWrites, "control"))
-		shop.sql(ctx, "INSERT INTO control SELECT * FROM orders WHERE id = "+shop.sql(ctx, newOrder))
-
-		name := restore(ctx, moment)
-		// The accident changed 750 orders. The later writes changed 30, of which 7 were already cancelled.
-		Expect(alice.succeed(ctx, compareRows(name))).To(MatchRegexp(`(?s)different:\n.* 757 orders\n`))
-
-		recipe := "set -e\n" + cluster.CodeBlock(restorePage, "Select the rows", "count", copyOnRestorePage, name) +
-			cluster.CodeBlock(restorePage, "Undo an UPDATE", "UPDATE")
-		Expect(alice.succeed(ctx, recipe)).To(ContainSubstring(" 1000\n"))
-		Expect(alice.succeed(ctx, recipe)).To(And(ContainSubstring("UPDATE 0"), MatchRegexp(`(?m)^ +10 \|.*\| shipped$`)))
-		expectOrders(ctx, "undo-update", shop.sql(ctx, "SELECT c FROM control c"))
-		Expect(alice.succeed(ctx, compareRows(name))).To(MatchRegexp(`(?s) 10 orders\n.*different:\n.* 30 orders\n`))
-	})
-
-	It("follows a cascade through quoted names and a composite key", func(ctx SpecContext) {
-		const (
-			users    = `"User"`
-			votes    = `support."Vote $Log"`
-			rows     = `"userId" <= 10`
-			allVotes = "SELECT v FROM " + votes + " v ORDER BY 1"
-		)
-		before := shop.sql(ctx, allVotes)
-		moment := nextSecond(ctx)
-		shop.sql(ctx, "DELETE FROM "+users+" WHERE "+rows)
-
-		name := restore(ctx, moment)
-		selection := func(table string) string {
-			return "set -e\n" + cluster.CodeBlock(restorePage, "Select the rows", "count",
-				copyOnRestorePage, name, "orders", "'"+table+"'", "true", rows)
-		}
-		insertion := cluster.CodeBlock(restorePage, "Restore deleted rows", "INSERT")
-		Expect(alice.succeed(ctx, selection(users)+cluster.CodeBlock(restorePage, "Follow a cascade", "ROLLBACK")+insertion)).
-			To(And(MatchRegexp(`"Vote \$Log" +\| +30 \|`), ContainSubstring("INSERT 0 10\n")))
-		Expect(alice.succeed(ctx, compareRows(name))).To(ContainSubstring(" 30 " + votes))
-
-		Expect(alice.succeed(ctx, selection(votes)+insertion)).To(ContainSubstring("INSERT 0 30\n"))
-		Expect(alice.succeed(ctx, selection(votes)+insertion)).To(ContainSubstring("INSERT 0 0\n"))
-		Expect(alice.succeed(ctx, compareRows(name))).To(Equal(noRowsDiffer))
-		Expect(shop.sql(ctx, allVotes)).To(Equal(before))
-	})
-
 	It("brings a dropped table back with its views and keys, and uses no ID twice", func(ctx SpecContext) {
 		const dependents = `SELECT (TABLE support."Revenue"), count(*) FROM pg_constraint WHERE confrelid = 'orders'::regclass`
 		orders := shop.sql(ctx, allOrders)
@@ -130,9 +79,9 @@ var _ = Describe("The recipes of the restore page", Label("restore", "accidents"
 		restoreTables(ctx, alice, name)
 		expectOrders(ctx, "drop-cascade", orders)
 		Expect(shop.sql(ctx, dependents)).To(Equal(before))
-		Expect(alice.succeed(ctx, compareRows(name))).To(Equal(noRowsDiffer))
+		Expect(compareRows(ctx, alice, name)).To(BeEmpty())
 
-		compareSchemas := "from=" + name + "\n" + cluster.CodeBlock(restorePage, "Compare the schemas", "diff")
+		compareSchemas := cluster.CodeBlock(restorePage, "Compare the schemas", "diff", copyOnRestorePage, name)
 		Expect(alice.fail(ctx, 1, compareSchemas)).To(ContainSubstring("NOT VALID"))
 		shop.sql(ctx, "DELETE FROM order_items WHERE order_id = "+lastLost)
 		shop.sql(ctx, "ALTER TABLE order_items VALIDATE CONSTRAINT order_items_order_id_fkey; "+
@@ -157,8 +106,23 @@ func restoreTables(ctx context.Context, l laptop, name string) {
 		cluster.CodeBlock(restorePage, "Restore a table", "terdut dump"))
 }
 
-// compareRows returns the page's commands that count the rows of a copy that the shop lacks or has changed.
-func compareRows(name string) string {
+// compareRows runs the page's comparison, and returns the number of missing and of changed rows in each table that has any.
+func compareRows(ctx context.Context, l laptop, name string) map[string][2]int {
 	GinkgoHelper()
-	return "from=" + name + "\n" + cluster.CodeBlock(restorePage, "Compare the rows", "rows.sql")
+	command := cluster.CodeBlock(restorePage, "Compare the rows", "terdut repair", copyOnRestorePage, name)
+	var comparison struct {
+		Tables []struct {
+			Table            string
+			Missing, Changed struct{ Count int }
+		}
+	}
+	Expect(json.Unmarshal([]byte(l.succeed(ctx, strings.TrimSpace(command)+" -o json")), &comparison)).To(Succeed())
+	Expect(comparison.Tables).NotTo(BeNil())
+	counts := map[string][2]int{}
+	for _, t := range comparison.Tables {
+		if t.Missing.Count+t.Changed.Count > 0 {
+			counts[t.Table] = [2]int{t.Missing.Count, t.Changed.Count}
+		}
+	}
+	return counts
 }
