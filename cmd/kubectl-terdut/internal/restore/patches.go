@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	terdut "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
@@ -90,7 +90,7 @@ func patchedFields(object *unstructured.Unstructured) *fieldpath.Set {
 			continue
 		}
 		all = all.Union(owned)
-		if entry.Manager == terdut.ManagedBy {
+		if entry.Manager == v1alpha1.ManagedBy {
 			ours = ours.Union(owned)
 		}
 	}
