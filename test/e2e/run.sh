@@ -7,14 +7,15 @@ cd "$(dirname "$0")/../.."
 # Each part is a Ginkgo label. The parts of a suite share one cluster, and the suite "-" does not need a cluster. A part
 # that enforces NetworkPolicies must not be in the suite "shared", whose specs create policies that must not be enforced.
 # A part marked with a plus is a subset of another part, and runs separately only if you name it. The programs are
-# arguments for test/programs/install.sh.
+# arguments for test/programs/install.sh. List a program even if the part only reads its manifests, because the node
+# cannot download them.
 table='
 part            suite      programs                                        Debian packages
 backups         shared     backups                                         barman-cli-cloud
 +site-values    shared     backups                                         barman-cli-cloud
 files           shared     backups,restic,gitea,valkey,traefik             barman-cli-cloud,busybox
 moves           shared     backups,restic                                  barman-cli-cloud,busybox
-drills          shared     backups                                         barman-cli-cloud,prometheus
+drills          shared     backups,prometheus-operator                     barman-cli-cloud,prometheus
 database-changes shared    -                                               -
 upgrade         shared     backups,postgresql-17                           barman-cli-cloud
 monitoring      shared     monitoring,traefik                              prometheus,prometheus-blackbox-exporter
@@ -138,7 +139,7 @@ if has monitoring; then
 fi
 if ((${#suites[@]} > 0)); then
 	make --no-print-directory test-image
-	go build -o /dev/null ./cmd/kubectl-terdut # downloads the modules now, because the node has no network
+	go build -o /dev/null ./cmd/kubectl-terdut # compiles the plugin now, so that no spec has to wait for it
 fi
 if has pager; then
 	make --no-print-directory test-trial-image

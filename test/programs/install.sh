@@ -150,6 +150,7 @@ for group; do
 		install_kubernetes tool
 		install_runtime
 		install_node
+		go -C ../.. mod download # the tests compile their own programs on the node, which has no network
 		;;
 	actionlint) download actionlint actionlint=1.7.12 ;;
 	django) download django python=3.13 django=6.0.3 celery=5.6.3 gunicorn=25.3.0 psycopg2=2.9.11 redis-py=7.4.0 ;;

@@ -57,7 +57,11 @@ func Build(ctx context.Context, pkg string) string {
 func Source(ctx context.Context, program, module string) (dir, version string) {
 	ginkgo.GinkgoHelper()
 	var found struct{ Dir, Version string }
-	output := must(Run(exec.CommandContext(ctx, "go", "-C", "test/programs/"+program, "mod", "download", "-json", module)))
+	output, err := Run(exec.CommandContext(ctx, "go", "-C", "test/programs/"+program, "mod", "download", "-json", module))
+	if err != nil {
+		check(fmt.Errorf("the node cannot download %s: add %s to the part's programs in test/e2e/run.sh: %w%s",
+			module, program, err, output))
+	}
 	check(json.Unmarshal([]byte(output), &found))
 	return found.Dir, found.Version
 }
