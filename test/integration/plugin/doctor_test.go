@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -130,6 +131,9 @@ func application(namespace, name, spec string) string {
 
 type finding struct{ Resource, Problem, Command string }
 
+// metricsAPI is locked by a test that needs the cluster's metrics API, and by [TestDoctor] while it has deleted that API.
+var metricsAPI sync.Mutex
+
 // TestDoctor expects no findings for a healthy installation. It then introduces mistakes and expects a finding with a
 // working command for each of them.
 func TestDoctor(t *testing.T) {
@@ -170,6 +174,11 @@ func TestDoctor(t *testing.T) {
 	}).WithPolling(2*time.Second).Should(
 		ContainSubstring("advice: Application %s/warned: spec.database.antiAffinity has no effect", x.Tenant), "a warning is no finding")
 
+	metricsAPI.Lock()
+	t.Cleanup(func() {
+		defer metricsAPI.Unlock()
+		x.Expect(env.InstallCRDs("metrics.k8s.io_*")).To(Succeed())
+	})
 	for _, m := range mistakes {
 		for manifest := range strings.SplitSeq(written(m.manifest), "\n---\n") {
 			plant(t, x, manifest)
