@@ -7,8 +7,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -22,6 +24,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutalertsources,verbs=get;list;watch;patch
@@ -220,11 +223,7 @@ func isSame(stored *v1alpha1.RetiringIntegration, other *remote.Record) bool {
 // alert source, it has to be replaced.
 func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	fresh = fresh || m.IsEarlierOutdated(ctx, m.at.Object)
-	integrations, err := m.at.Integrations(ctx, m.at.TeamID, fresh)
-	if err != nil {
-		return nil, err
-	}
-	secret, err := m.secret(ctx, m.secretName(), fresh)
+	integrations, secret, err := m.read(ctx, fresh)
 	if err != nil {
 		return nil, err
 	}
@@ -250,6 +249,26 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 		_, err = m.Follow(ctx, m.w, m.at.Object, m, out)
 	}
 	return out, err
+}
+
+// read returns the team's integrations, and the webhook Secret if it exists. If fresh is false, both may come from a
+// cache.
+func (m *member) read(ctx context.Context, fresh bool) ([]terdutapi.Integration, *corev1.Secret, error) {
+	integrations, err := m.at.Integrations(ctx, m.at.TeamID, fresh)
+	if err != nil {
+		return nil, nil, err
+	}
+	secret, err := m.secret(ctx, m.secretName(), fresh)
+	if err != nil {
+		return nil, nil, err
+	}
+	id := secrets.KeyOwnerOf(secret).ID
+	isListed := slices.ContainsFunc(integrations, func(i terdutapi.Integration) bool { return i.ID == id })
+	if fresh && id != 0 && !isListed {
+		// Another operator instance may have created the Secret's integration between the two reads.
+		integrations, err = m.at.Integrations(ctx, m.at.TeamID, true)
+	}
+	return integrations, secret, err
 }
 
 // Create creates an integration on the server, and stores its webhook URL and key in the Secret. The server returns the
