@@ -53,6 +53,12 @@ func TestTwoOperators(t *testing.T) {
 	f := x.CreateTeamResources()
 	x.Ready(x.Server)
 	once(x, f)
+	// Both instances may create an operator key. The instance that cannot store its key must revoke it.
+	x.Eventually(x.Peer.LiveKeys).Should(ConsistOf(
+		HaveField("Name", "bootstrap"),
+		HaveField("Key", x.Key()),
+		HaveField("Name", HavePrefix("terdut-team-")),
+	))
 	x.Expect(x.WritesInResyncs()).To(BeEmpty())
 	x.Expect(stop()).To(Succeed())
 	x.Delete(f.Objects()...)

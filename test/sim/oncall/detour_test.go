@@ -89,7 +89,7 @@ func (r *run) endDetour([]string) {
 
 // checkReturned runs after the server has returned from an empty database to its real one. It checks that the original
 // teams and webhook keys are in use again, unless their resources were replaced or moved. A key that was rotated in the
-// meantime must not be published again.
+// meantime must not be published again, and must stop working after its grace period.
 func (r *run) checkReturned() {
 	d := r.detour
 	if d == nil || !d.isOver {
@@ -131,6 +131,8 @@ func (r *run) checkReturnedKey(source, previous *v1alpha1.TerdutAlertSource) {
 	switch {
 	case isRotated && isPublished:
 		r.violate("3 a rotated key comes back after a detour", "source %s publishes it", source.Name)
+	case isRotated && works && isReady(source) && source.Status.Retiring == nil:
+		r.violate("3 a rotated key stays valid after a detour", "source %s does not plan to revoke it", source.Name)
 	// Deleting the Secret is another way to rotate the key.
 	case !isRotated && secret != nil && secret.UID == before.UID && (!works || !isPublished):
 		r.violate("3 a webhook key is lost in a detour", "the earlier key of source %s works: %t", source.Name, works)
