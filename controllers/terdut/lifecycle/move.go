@@ -93,13 +93,11 @@ func forget(member Member) {
 // returnTo handles a resource that moves back to a team that it had left. If status.former still lists objects in that
 // team, the most recently added one becomes the resource's current object again.
 func returnTo(resource record.Resource, member Member, to record.Place) {
-	remoteStatus := resource.RemoteStatus()
-	for i, former := range slices.Backward(remoteStatus.Former) {
+	for _, former := range slices.Backward(resource.RemoteStatus().Former) {
 		if former.OwnerUID == resource.GetUID() && record.FormerPlace(&former) == to {
 			state := member.Load()
 			state.Current = new(objectOf(&former))
 			member.Store(state)
-			remoteStatus.Former = slices.Delete(remoteStatus.Former, i, i+1)
 			return
 		}
 	}

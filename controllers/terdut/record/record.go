@@ -148,18 +148,23 @@ func (r *Recorder) Load() remote.State {
 	return remote.State{Current: &remote.Record{ID: recorded.ID, CreatedAt: Time(recorded.CreatedAt), Name: recorded.Name}}
 }
 
-// Store records the server-side object in the resource's status. It only changes the resource in memory, so the caller
-// must save the status.
+// Store records the server-side object in the resource's status. It also removes the object from status.former, so that
+// an object that is in use again is not deleted. It only changes the resource in memory, so the caller must save the
+// status.
 func (r *Recorder) Store(state remote.State) {
-	object := state.Current
+	remoteStatus, object := r.Resource.RemoteStatus(), state.Current
 	if object == nil {
-		r.Resource.RemoteStatus().Remote = nil
+		remoteStatus.Remote = nil
 		return
 	}
-	r.Resource.RemoteStatus().Remote = &v1alpha1.RemoteIdentity{
+	remoteStatus.Remote = &v1alpha1.RemoteIdentity{
 		Server: r.Place.Server, TeamID: cmp.Or(r.Place.TeamID, object.ID),
 		ID: object.ID, CreatedAt: MetaTime(object.CreatedAt), Name: object.Name, OwnerUID: r.Resource.GetUID(),
 	}
+	remoteStatus.Former = slices.DeleteFunc(remoteStatus.Former, func(former v1alpha1.FormerObject) bool {
+		return FormerPlace(&former) == r.Place && former.ID == object.ID &&
+			remote.SameTime(Time(former.CreatedAt), object.CreatedAt)
+	})
 	clearLegacyPendingCreate(r.Resource)
 }
 

@@ -224,6 +224,17 @@ func TestDetour(t *testing.T) {
 		"the spec changes together with the database": working.and(
 			together(startDetour, patch(tenantSource, "spec: {name: renamed}")),
 			together(restoreServer(), patch(tenantSource, "spec: {name: alerts}")), expectRestored),
+		// The edits look like moves, because the team orders receives the ID that payments has in the real database.
+		"the spec changes while another team takes over the ID": working.and(
+			apply(teamYAML, "payments", "orders", "Orders"),
+			together(
+				startDetour, patch(tenantSource, "spec: {rotationGrace: 2h}"),
+				patch(tenantSwitch, "spec: {deletionPolicy: Orphan}"),
+			),
+			expectStatusField(tenantTeam, "2", "teamID"),
+			restoreServer(),
+			advanceClock(3*time.Hour), expectRestored, expectEventCount(0, "of the previous team"),
+		),
 		"a team deleted on the server earlier that day": givenServer(fullServer, "OperatorOnly").and(
 			applyTeamWithChildren("payments"),
 			withServer(func(s *refserver.Server) error { return s.Admin().DeleteTeam(ctx, 1) }),
