@@ -74,7 +74,11 @@ func mountScenarios() []scenario {
 				changeAndExpectRestart(false, applySecret("tls", "key: Y2FuYXJ5LTE=, other: Y2FuYXJ5LTI=")),
 				changeAndExpectRestart(true, applySecret("tls", "key: Y2FuYXJ5LTI=, other: Y2FuYXJ5LTI=")),
 				steps{expectImageTag("1"), expectField(shopDeployment, "{..items[*].key}", "key")},
+				// If a fault delays the restart, the Deployment records that delay until the release is no longer held.
+				changeAndExpectRestart(false, together(release("1"), setMounts(keyMount))),
+				steps{expectReady(shopApplication)},
 			),
+			regressions: []string{"429 @ K8S apply Deployment platform/shop #1"},
 		},
 		// A change to a ConfigMap's binaryData restarts the pods only if the entry is mounted, because binaryData never
 		// becomes an environment variable.
