@@ -45,6 +45,7 @@ func TestCounts(t *testing.T) {
 		c.countAll(newReport(t, "applications-%d", n), applications(n, memoryAt300))
 	})
 	t.Run("services", TestServices)
+	t.Run("apps", TestApps)
 	t.Run("teams", func(t *testing.T) {
 		n := scaled(200)
 		w := newWorld(t)
