@@ -49,6 +49,8 @@ func TestSuspensionKeepsClaims(t *testing.T) {
 			w.WhileWaking(w.app, func() { w.awaitLogs(0, "Delete") })
 			w.Expect(w.claims()).To(Equal(before))
 
+			// The operator owns spec.replicas until the end of the reconcile that stopped the StatefulSet.
+			w.Reconcile(w.app)
 			c.deploy(w, c.values)
 			w.WhileWaking(w.app, func() { w.awaitLogs(0, "Delete") })
 			w.Change(w.app, func() { w.app.Spec.Suspended = false })
@@ -97,9 +99,13 @@ func (w *world) helm(args ...string) string {
 	return output
 }
 
-func (w *world) upgradeLogs(values string) { w.helm("upgrade", "--install", "--set", values) }
+func (w *world) upgradeLogs(values string) {
+	w.t.Helper()
+	w.helm("upgrade", "--install", "--set", values)
+}
 
 func (w *world) applyLogs(values string) {
+	w.t.Helper()
 	apply := env.Plane.Kubectl(w.t.Context(), "apply", "--server-side", "--namespace", w.box, "-f", "-")
 	apply.Stdin = strings.NewReader(w.helm("template", "--set", values))
 	output, err := apply.CombinedOutput()
