@@ -162,15 +162,15 @@ func remember(resource Resource, database string) {
 	}
 }
 
-// objectsOf returns all objects in a resource's status, with the current object last. It returns nil if the resource has
-// no current object.
+// objectsOf returns all objects in a resource's status. The last one is the current object or, in the middle of a move,
+// the object that the resource has just left.
 func objectsOf(resource Resource) []v1alpha1.FormerObject {
+	objects := slices.Clone(resource.RemoteStatus().Former)
 	current := Of(resource)
 	if current == nil {
-		return nil
+		return objects
 	}
 	object := v1alpha1.FormerObject{Server: current.Server, TeamID: current.TeamID, OwnerUID: current.OwnerUID}
-	objects := slices.Clone(resource.RemoteStatus().Former)
 	if source, isSource := resource.(*v1alpha1.TerdutAlertSource); isSource {
 		for old := source.Status.Retiring; old != nil; old = old.Earlier {
 			retiring := object

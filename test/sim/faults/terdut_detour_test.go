@@ -20,6 +20,12 @@ func useEmptyDatabase() step {
 	return withServer(func(s *refserver.Server) error { return s.Restore([]byte("{}")) })
 }
 
+// moveSwitchAndSource moves the tenant's dead man's switch and alert source to another team.
+func moveSwitchAndSource(team string) step {
+	spec := "spec: {teamRef: {name: " + team + "}}"
+	return together(patch(tenantSwitch, spec), patch(tenantSource, spec))
+}
+
 // detourScenarios cover a detour, in which the server is temporarily connected to an empty database and then returns to
 // the real one.
 func detourScenarios() []scenario {
@@ -69,6 +75,14 @@ func detourScenarios() []scenario {
 			before: givenTwoTeams().and(startDetour, patch(tenantSwitch, "spec: {teamRef: {name: orders}}"),
 				patch(tenantSource, "spec: {teamRef: {name: orders}}")),
 			steps: steps{restoreServer(), expectReady(serverAndTenant...)},
+		},
+		{
+			name:   "detour-begins-with-move",
+			before: givenTwoTeams().and(saveKey(tenantWebhookSecret)),
+			steps: steps{
+				together(startDetour, moveSwitchAndSource("orders")),
+				restoreServer(), expectReady(serverAndTenant...), expectSavedKeyValid(false),
+			},
 		},
 		{name: "detour-with-rotation", before: working.and(startDetour, rotateWebhook), steps: steps{
 			restoreServer(), expectRotated,
@@ -234,6 +248,22 @@ func TestDetour(t *testing.T) {
 			expectStatusField(tenantTeam, "2", "teamID"),
 			restoreServer(),
 			advanceClock(3*time.Hour), expectRestored, expectEventCount(0, "of the previous team"),
+		),
+		"members move together with the database": givenTwoTeams().and(
+			saveKey(tenantWebhookSecret),
+			together(startDetour, moveSwitchAndSource("orders")),
+			advanceClock(3*time.Hour),
+			restoreServer(),
+			advanceClock(3*time.Hour), expectReady(serverAndTenant...), expectSavedKeyValid(false),
+			patch(tenantRule, "spec: {teamRef: {name: orders}}"), expectChildrenInTeam("Orders"),
+		),
+		"members move together with the database, and move back": givenTwoTeams().and(
+			saveKey(tenantWebhookSecret),
+			together(startDetour, moveSwitchAndSource("orders")),
+			moveSwitchAndSource("payments"),
+			advanceClock(3*time.Hour),
+			restoreServer(),
+			advanceClock(3*time.Hour), expectRestored,
 		),
 		"a team deleted on the server earlier that day": givenServer(fullServer, "OperatorOnly").and(
 			applyTeamWithChildren("payments"),
