@@ -2,7 +2,6 @@ package remote
 
 import (
 	"context"
-	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -59,19 +58,35 @@ func (r *reconciler) isAdoptionIncomplete() bool {
 }
 
 // DeleteRecorded deletes the object on terdut-server that the given Record identifies. It is used to clean up after a
-// resource has moved to another team. It does nothing if the object no longer exists, or if the status of another
-// custom resource refers to it.
+// resource has moved to another team. It leaves the object alone if the status of another custom resource refers to it.
+//
+// An interrupted creation can leave an unrecorded object with the provisional name in that team. DeleteRecorded deletes
+// such objects too.
 func DeleteRecorded(ctx context.Context, w *status.Writer, k Kind, record Record) error {
 	objects, err := k.List(ctx, true)
-	i := slices.IndexFunc(objects, func(o Object) bool { return record.is(&o, record.Name) })
-	if err != nil || i < 0 {
+	if err != nil {
 		return err
 	}
-	o := objects[i]
-	if holders, holdersErr := k.Holders(ctx, o); holdersErr != nil || len(holders) > 0 {
-		return holdersErr
+	desired, current := k.Desired(), k.Load().Current
+	// The record of a rotated object has no name. Its successor may have the provisional name and a later deadline.
+	mayDeleteUnfinished := desired.Provisional != "" && record.Name != ""
+	for _, o := range objects {
+		isUnfinished := mayDeleteUnfinished && o.Name == desired.Provisional && !current.is(&o, desired.Name)
+		if !isUnfinished && !record.is(&o, record.Name) {
+			continue
+		}
+		if err = deleteFromPreviousTeam(ctx, w, k, o); err != nil {
+			return err
+		}
 	}
-	if err = k.Delete(ctx, o); err != nil {
+	return nil
+}
+
+func deleteFromPreviousTeam(ctx context.Context, w *status.Writer, k Kind, o Object) error {
+	if holders, err := k.Holders(ctx, o); err != nil || len(holders) > 0 {
+		return err
+	}
+	if err := k.Delete(ctx, o); err != nil {
 		return err
 	}
 	w.Event("Deleted", "deleted %s %q (ID %d) of the previous team", k.Desired().Noun, o.Name, o.ID)

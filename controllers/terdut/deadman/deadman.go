@@ -95,8 +95,12 @@ func (m *member) Remove(ctx context.Context) error {
 }
 
 // RemoveFormer deletes the dead man's switch that the resource left behind in a previous team when its teamRef changed.
+// It also deletes the stand-in, if the resource moved in the middle of a replacement.
 func (m *member) RemoveFormer(ctx context.Context, former remote.Record) error {
-	return remote.DeleteRecorded(ctx, m.w, m, former)
+	if err := remote.DeleteRecorded(ctx, m.w, m, former); err != nil {
+		return err
+	}
+	return m.deleteStandIn(ctx)
 }
 
 // Grace returns 0, so that after a change of teamRef the dead man's switch in the previous team is deleted without

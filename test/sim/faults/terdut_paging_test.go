@@ -29,7 +29,7 @@ func teamRefScenarios() []scenario {
 		}},
 		{name: "team-ref-changed-and-back", before: givenTwoTeams(), steps: steps{
 			together(setTeamRef("orders"), settleBriefly(), setTeamRef("payments")), expectReady(tenantChildren...),
-		}},
+		}, regressions: []string{"overlap @ REST POST /api/teams/{id}/integrations #1"}},
 		{name: "team-ref-changed-and-deleted", before: givenTwoTeams(), steps: steps{
 			together(setTeamRef("orders"), settleBriefly(), remove(tenantChildren...)), expectAbsent(tenantChildren...),
 		}},
@@ -308,6 +308,14 @@ func TestChangedTeamRefLosesNoAlert(t *testing.T) {
 		runWithoutSettling(t, start.and(
 			annotate(tenantSource, v1alpha1.AnnotationRotate, "1"), runFor(time.Minute),
 			moveToOrders, runFor(longWait), expectChildrenInTeam("Orders"), expectNoStrays(),
+		)...)
+	})
+	t.Run("while a stand-in covers for the switch", func(t *testing.T) {
+		runWithoutSettling(t, start.and(
+			setServerFault(refserver.On(wire.DeleteDeadmanSwitch, refserver.BadGateway)),
+			patch(tenantSwitch, "spec: {timeout: 20m}"), runFor(time.Second),
+			together(setServerFault(nil), patch(tenantSwitch, "spec: {timeout: 15m}"), setTeamRef("orders")),
+			runFor(longWait), expectChildrenInTeam("Orders"), expectNoStrays(),
 		)...)
 	})
 	t.Run("away from a server that is down", func(t *testing.T) {
