@@ -90,7 +90,8 @@ var teamKeyPattern = regexp.MustCompile(`Secret payments/payments-terdut-key$|` 
 
 // operatorAccountPattern matches the lines in the output of [run.state] that identify the owner of the operator's API
 // key, which is a service account or a user.
-var operatorAccountPattern = regexp.MustCompile(`(account|key of user) terdut-operator|terdut-operator-credentials metadata annotations`)
+var operatorAccountPattern = regexp.MustCompile(`(account|key of user) terdut-operator|` +
+	`terdut-operator-credentials (metadata annotations|data key: a live key of user )`)
 
 // excuses reports whether a problem is an unavoidable result of the fault. These known exceptions are documented in
 // docs/on-call/keys.md.
