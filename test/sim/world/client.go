@@ -43,9 +43,14 @@ type Client struct {
 	// can return an error to inject a fault. The request parameter is a description such as "update TerdutTeam/status
 	// ns/name". Reads that are served from the cache bypass the hook.
 	Send func(ctx context.Context, request string, do func() error) error
+
+	// lastRead is the [World.Revision] at which this client last read each object from the cache.
+	lastRead map[*history]int64
 }
 
-// Cache simulates the informer cache of a [Client]. A test can configure it to return stale objects.
+// Cache simulates the informer cache of a [Client]. A test can configure it to return stale objects. Like an informer,
+// it never returns an older version of an object than it has already returned to the same client. A new client, such as
+// that of a restarted operator, can start with older versions.
 type Cache struct {
 	// Lag is the number of most recent writes that are not yet visible in the cache.
 	Lag int64
@@ -148,7 +153,11 @@ func (c *Client) read(h *history) *version {
 	if c.Cache.Frozen != nil && c.Cache.Frozen(h.id.Kind) {
 		revision = c.Cache.FrozenAt
 	}
-	found := h.at(revision)
+	if c.lastRead == nil {
+		c.lastRead = map[*history]int64{}
+	}
+	c.lastRead[h] = max(c.lastRead[h], revision)
+	found := h.at(c.lastRead[h])
 	if selector := c.Cache.Labels[h.id.Kind]; found != nil && selector != nil && !c.Unlabeled && !selector.Matches(found.labels) {
 		return nil
 	}
