@@ -304,7 +304,15 @@ func checkOwnerAccess(r *run, c change) string {
 // the sandbox is safe to use.
 func (r *run) missingProtection(app string) string {
 	namespace, class := tend.NamespaceName(app), get[tend.AppClass](r, get[tend.App](r, app).Spec.ClassRef.Name)
-	for _, policy := range class.Spec.Policies {
+	var policies []tend.Policy
+	switch {
+	case class != nil:
+		policies = class.Spec.Policies
+	// An operator whose cache lags behind cannot know that the class has just been deleted.
+	case r.cache.Lag == 0:
+		return "an AppClass"
+	}
+	for _, policy := range policies {
 		if name := policy.Kind + " " + namespace + "/" + policy.Name; r.find(name) == nil {
 			return name
 		}
