@@ -62,7 +62,7 @@ func TestOnlyAPolicyEndsCannotPage(t *testing.T) {
 	t.Run("a rule that was never applied leaves", func(t *testing.T) {
 		runWithoutSettling(t, withoutRule.and(
 			setServerFault(faultOnRoute(wire.PutEscalation, failing)), applyRule, runFor(time.Minute),
-			patch(tenantRule, "spec: {teamRef: {name: typo}}"), runAndExpectCannotPage,
+			setTeamRef("typo", tenantRule), runAndExpectCannotPage,
 		)...)
 	})
 }

@@ -85,6 +85,14 @@ func settleBriefly() step {
 	return action(func(r *run) error { return r.settle(shortWait) })
 }
 
+// reconcileOnce reconciles each object that is due. The fake controllers and the garbage collector do not run.
+func reconcileOnce() step {
+	return action(func(r *run) error {
+		r.reconcileDue()
+		return nil
+	})
+}
+
 // runFor runs the operator and the fake controllers for a duration of fake time. As in a real cluster, the operator's
 // own writes also trigger reconciles.
 func runFor(d time.Duration) step {

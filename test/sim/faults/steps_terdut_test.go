@@ -68,6 +68,16 @@ func applyTeamWithChildren(namespace string) step {
 	)
 }
 
+// setTeamRef changes spec.teamRef of escalation rules, dead man's switches or alert sources.
+func setTeamRef(team string, members ...string) step {
+	return forEach(members, func(member string) step {
+		return patch(member, "spec: {teamRef: {name: "+team+"}}")
+	})
+}
+
+// moveChildren moves the tenant's escalation rule, dead man's switch and alert source to another team.
+func moveChildren(team string) step { return setTeamRef(team, tenantChildren...) }
+
 // forceOrphan annotates the objects so that they can be deleted without any cleanup on the server.
 func forceOrphan(objects ...string) step {
 	return forEach(objects, func(object string) step {

@@ -50,7 +50,7 @@ func applicationScenarios() []scenario {
 			before: withDeletePolicy,
 			steps: steps{
 				together(
-					removeData, action(func(r *run) error { r.reconcileDue(); return nil }),
+					removeData, reconcileOnce(),
 					applyWithData("standard", "Retain"),
 				),
 				expectReady(shopApplication),
@@ -190,9 +190,8 @@ func replicaScenarios() []scenario {
 	start := steps{apply(namespacesYAML), applyApplication("shop", webSpec)}
 	scale := func(n int) step { return patch(shopDeployment, fmt.Sprintf("spec: {replicas: %d}", n)) }
 	expectReplicas := func(n string) step { return expectField(shopDeployment, "{.spec.replicas}", n) }
-	reconcileOnce := action(func(r *run) error { r.reconcileDue(); return nil })
 	freezeChildren := action(func(r *run) error { r.freezeCache(false); return nil })
-	scaleUpRepeatedly := together(slices.Repeat(steps{scale(1), reconcileOnce}, 7)...)
+	scaleUpRepeatedly := together(slices.Repeat(steps{scale(1), reconcileOnce()}, 7)...)
 	return []scenario{
 		{name: "shop-foreign-autoscaler", before: start, steps: steps{
 			apply(kedaAutoscalerYAML), expectReplicas("6"), expectReady(shopApplication),
@@ -210,7 +209,7 @@ func replicaScenarios() []scenario {
 		{
 			name: "shop-scaled-behind-the-cache",
 			before: start.and(together(
-				patch(shopApplication, "spec: {scaling: {minReplicas: 3, maxReplicas: 5}}"), reconcileOnce,
+				patch(shopApplication, "spec: {scaling: {minReplicas: 3, maxReplicas: 5}}"), reconcileOnce(),
 				freezeChildren, scale(4), patch(shopApplication, "spec: {workload: {image: 'example.com/shop:2'}}"),
 			)),
 			steps: steps{expectReplicas("4"), expectReady(shopApplication)},

@@ -138,11 +138,10 @@ func thirdPartyScenarios() []scenario {
 			hpa.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(owner, owner.GroupVersionKind())})
 			return r.user.Update(ctx, hpa)
 		})
-	reconcileOnce := action(func(r *run) error { r.reconcileDue(); return nil })
 	// KEDA scales the Deployment up again before the Deployment controller has observed that it was scaled to zero.
 	scaleUpBeforeObserved := steps{
 		patch(shopDeployment, "spec: {replicas: 1}"),
-		patch(shopDeployment, "status: {replicas: 2, updatedReplicas: 1}"), reconcileOnce, reconcileOnce,
+		patch(shopDeployment, "status: {replicas: 2, updatedReplicas: 1}"), reconcileOnce(), reconcileOnce(),
 	}
 	cachePods := []string{"0", "1", "2", "3", "4", "5"}
 	return []scenario{

@@ -29,10 +29,6 @@ func migrationAttemptScenarios() []scenario {
 		r.saved["deployment"] = r.find(shopDeployment)
 		return nil
 	})
-	reconcileOnce := action(func(r *run) error {
-		r.reconcileDue()
-		return nil
-	})
 	freezeRevisions := action(func(r *run) error {
 		r.freezeCache(false)
 		r.cache.Frozen = func(kind string) bool { return kind == "ControllerRevision" }
@@ -72,8 +68,8 @@ func migrationAttemptScenarios() []scenario {
 			before: hanging.and(
 				rollBack(1),
 				together(
-					freezeRevisions, complete, reconcileOnce, reconcileOnce, remove(pod), setVariable("b"),
-					reconcileOnce, reconcileOnce,
+					freezeRevisions, complete, reconcileOnce(), reconcileOnce(), remove(pod), setVariable("b"),
+					reconcileOnce(), reconcileOnce(),
 				),
 			),
 			steps: steps{
@@ -82,8 +78,8 @@ func migrationAttemptScenarios() []scenario {
 		},
 		{name: "migration-failure-behind-the-cache", before: running.and(release("hangs")), steps: steps{
 			together(
-				freezeRevisions, finishMigrationJob("Failed", "BackoffLimitExceeded"), reconcileOnce, reconcileOnce,
-				remove(migrationJob), reconcileOnce, reconcileOnce,
+				freezeRevisions, finishMigrationJob("Failed", "BackoffLimitExceeded"), reconcileOnce(), reconcileOnce(),
+				remove(migrationJob), reconcileOnce(), reconcileOnce(),
 			),
 			expectFailed, expectCreations(migrationJob, 0),
 		}},

@@ -20,12 +20,6 @@ func useEmptyDatabase() step {
 	return withServer(func(s *refserver.Server) error { return s.Restore([]byte("{}")) })
 }
 
-// moveSwitchAndSource moves the tenant's dead man's switch and alert source to another team.
-func moveSwitchAndSource(team string) step {
-	spec := "spec: {teamRef: {name: " + team + "}}"
-	return together(patch(tenantSwitch, spec), patch(tenantSource, spec))
-}
-
 // detourScenarios cover a detour, in which the server is temporarily connected to an empty database and then returns to
 // the real one.
 func detourScenarios() []scenario {
@@ -72,15 +66,16 @@ func detourScenarios() []scenario {
 		},
 		{
 			name: "detour-with-move",
-			before: givenTwoTeams().and(startDetour, patch(tenantSwitch, "spec: {teamRef: {name: orders}}"),
-				patch(tenantSource, "spec: {teamRef: {name: orders}}")),
+			before: givenTwoTeams().and(
+				startDetour, setTeamRef("orders", tenantSwitch), setTeamRef("orders", tenantSource),
+			),
 			steps: steps{restoreServer(), expectReady(serverAndTenant...)},
 		},
 		{
 			name:   "detour-begins-with-move",
 			before: givenTwoTeams().and(saveKey(tenantWebhookSecret)),
 			steps: steps{
-				together(startDetour, moveSwitchAndSource("orders")),
+				together(startDetour, setTeamRef("orders", tenantSwitch, tenantSource)),
 				restoreServer(), expectReady(serverAndTenant...), expectSavedKeyValid(false),
 			},
 		},
@@ -251,16 +246,16 @@ func TestDetour(t *testing.T) {
 		),
 		"members move together with the database": givenTwoTeams().and(
 			saveKey(tenantWebhookSecret),
-			together(startDetour, moveSwitchAndSource("orders")),
+			together(startDetour, setTeamRef("orders", tenantSwitch, tenantSource)),
 			advanceClock(3*time.Hour),
 			restoreServer(),
 			advanceClock(3*time.Hour), expectReady(serverAndTenant...), expectSavedKeyValid(false),
-			patch(tenantRule, "spec: {teamRef: {name: orders}}"), expectChildrenInTeam("Orders"),
+			setTeamRef("orders", tenantRule), expectChildrenInTeam("Orders"),
 		),
 		"members move together with the database, and move back": givenTwoTeams().and(
 			saveKey(tenantWebhookSecret),
-			together(startDetour, moveSwitchAndSource("orders")),
-			moveSwitchAndSource("payments"),
+			together(startDetour, setTeamRef("orders", tenantSwitch, tenantSource)),
+			setTeamRef("payments", tenantSwitch, tenantSource),
 			advanceClock(3*time.Hour),
 			restoreServer(),
 			advanceClock(3*time.Hour), expectRestored,

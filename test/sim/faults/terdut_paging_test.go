@@ -14,24 +14,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
-// setTeamRef changes spec.teamRef of the tenant's escalation rule, dead man's switch and alert source.
-func setTeamRef(team string) step {
-	return forEach(tenantChildren, func(object string) step {
-		return patch(object, "spec: {teamRef: {name: "+team+"}}")
-	})
-}
-
 // teamRefScenarios move an escalation rule, a dead man's switch and an alert source to another team.
 func teamRefScenarios() []scenario {
 	return []scenario{
 		{name: "team-ref-changed", before: givenTwoTeams(), steps: steps{
-			setTeamRef("orders"), expectReady(tenantChildren...),
+			moveChildren("orders"), expectReady(tenantChildren...),
 		}},
 		{name: "team-ref-changed-and-back", before: givenTwoTeams(), steps: steps{
-			together(setTeamRef("orders"), settleBriefly(), setTeamRef("payments")), expectReady(tenantChildren...),
+			together(moveChildren("orders"), settleBriefly(), moveChildren("payments")), expectReady(tenantChildren...),
 		}, regressions: []string{"overlap @ REST POST /api/teams/{id}/integrations #1"}},
 		{name: "team-ref-changed-and-deleted", before: givenTwoTeams(), steps: steps{
-			together(setTeamRef("orders"), settleBriefly(), remove(tenantChildren...)), expectAbsent(tenantChildren...),
+			together(moveChildren("orders"), settleBriefly(), remove(tenantChildren...)), expectAbsent(tenantChildren...),
 		}},
 	}
 }
@@ -39,7 +32,7 @@ func teamRefScenarios() []scenario {
 // teamRenameScenarios rename a TerdutTeam as a GitOps tool would: they apply the new manifests, and then delete the old
 // TerdutTeam.
 func teamRenameScenarios() []scenario {
-	rename := together(apply(teamYAML, "payments", "renamed", "Payments"), setTeamRef("renamed"))
+	rename := together(apply(teamYAML, "payments", "renamed", "Payments"), moveChildren("renamed"))
 	return []scenario{
 		{
 			name: "team-renamed",
@@ -173,7 +166,7 @@ func TestTeamSaysThatNobodyIsPaged(t *testing.T) {
 	t.Run("the rule has moved", func(t *testing.T) {
 		runWithoutSettling(t, givenReadyTeam("OperatorOnly",
 			apply(teamYAML, "payments", "orders", "Orders"), runFor(time.Second),
-			patch(tenantRule, "spec: {teamRef: {name: orders}}"), runFor(time.Minute),
+			setTeamRef("orders", tenantRule), runFor(time.Minute),
 			expectCondition(tenantTeam, "CannotPage", nobodyToPage),
 		)...)
 	})
@@ -272,7 +265,7 @@ func TestChangedTeamRefLosesNoAlert(t *testing.T) {
 		apply(teamYAML, "payments", "orders", "Orders"), runFor(time.Second), saveKey(tenantWebhookSecret),
 	)
 	moveToOrders := together(
-		setTeamRef("orders"), runFor(time.Minute), expectReady(tenantChildren...), expectSavedKeyValid(true),
+		moveChildren("orders"), runFor(time.Minute), expectReady(tenantChildren...), expectSavedKeyValid(true),
 	)
 	t.Run("the old key has its grace period", func(t *testing.T) {
 		runWithoutSettling(t, start.and(
@@ -283,7 +276,7 @@ func TestChangedTeamRefLosesNoAlert(t *testing.T) {
 	})
 	t.Run("a typo", func(t *testing.T) {
 		runWithoutSettling(t, start.and(
-			setTeamRef("odrers"), runFor(longWait), expectCondition(tenantSource, "Ready", "False WaitingForTeam"),
+			moveChildren("odrers"), runFor(longWait), expectCondition(tenantSource, "Ready", "False WaitingForTeam"),
 			expectChildrenInTeam("Payments"), expectSavedKeyValid(true),
 			moveToOrders,
 		)...)
@@ -293,8 +286,8 @@ func TestChangedTeamRefLosesNoAlert(t *testing.T) {
 			refserver.JSONError(http.StatusInternalServerError, "internal error"))
 		runWithoutSettling(t, start.and(
 			setServerFault(failing),
-			setTeamRef("orders"), runFor(longWait), expectSavedKeyValid(true),
-			setTeamRef("payments"), runFor(shortWait), expectReady(tenantChildren...), expectChildrenInTeam("Payments"),
+			moveChildren("orders"), runFor(longWait), expectSavedKeyValid(true),
+			moveChildren("payments"), runFor(shortWait), expectReady(tenantChildren...), expectChildrenInTeam("Payments"),
 			expectSavedKeyValid(true), expectNoStrays(),
 		)...)
 	})
@@ -314,7 +307,7 @@ func TestChangedTeamRefLosesNoAlert(t *testing.T) {
 		runWithoutSettling(t, start.and(
 			setServerFault(refserver.On(wire.DeleteDeadmanSwitch, refserver.BadGateway)),
 			patch(tenantSwitch, "spec: {timeout: 20m}"), runFor(time.Second),
-			together(setServerFault(nil), patch(tenantSwitch, "spec: {timeout: 15m}"), setTeamRef("orders")),
+			together(setServerFault(nil), patch(tenantSwitch, "spec: {timeout: 15m}"), moveChildren("orders")),
 			runFor(longWait), expectChildrenInTeam("Orders"), expectNoStrays(),
 		)...)
 	})
@@ -329,7 +322,7 @@ func TestChangedTeamRefLosesNoAlert(t *testing.T) {
 			apply(inSecond.Replace(serverYAML), "OperatorOnly"), runFor(time.Second),
 			apply(inSecond.Replace(teamYAML), "payments", "orders", "Orders"), runFor(time.Second),
 			setServerFault(refserver.Below("", refserver.BadGateway)),
-			setTeamRef("orders"), runFor(shortWait), expectReady(tenantChildren...),
+			moveChildren("orders"), runFor(shortWait), expectReady(tenantChildren...),
 			setServerFault(nil), runFor(longWait), expectNoStrays(),
 		)...)
 	})
@@ -350,7 +343,7 @@ func TestRenamedTeamStays(t *testing.T) {
 				before,
 				saveKey(tenantWebhookSecret),
 				applySuccessor,
-				setTeamRef("renamed"),
+				moveChildren("renamed"),
 				remove(tenantTeam), runFor(time.Minute), expectTeamKept, expectSavedKeyValid(true),
 			)...)
 		})
@@ -359,7 +352,7 @@ func TestRenamedTeamStays(t *testing.T) {
 		runWithoutSettling(t, givenReadyTeam("Scoped",
 			saveKey(teamKeySecret),
 			applySuccessor,
-			setTeamRef("renamed"),
+			moveChildren("renamed"),
 			remove(tenantTeam), runFor(time.Minute), expectTeamKept, expectSavedKeyValid(false),
 			saveKey("Secret payments/renamed-terdut-key"),
 		)...)
