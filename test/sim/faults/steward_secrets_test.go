@@ -5,12 +5,29 @@ import (
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 func (r *run) secretsHash() string {
 	return get[appsv1.Deployment](r, "platform/shop").Spec.Template.Annotations[steward.AnnotationSecretsHash]
+}
+
+// removeChildrenExceptSecrets simulates a garbage collector that has not yet reached the Secrets of an Application.
+func removeChildrenExceptSecrets() step {
+	return action(func(r *run) error {
+		for _, o := range r.world.Objects() {
+			owner := metav1.GetControllerOf(o)
+			if owner == nil || owner.Kind != "Application" || o.GetKind() == "Secret" {
+				continue
+			}
+			if err := r.user.Delete(ctx, o.DeepCopy()); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
 }
 
 // secretScenarios cover Secrets that are created late, deleted or changed.
@@ -36,6 +53,7 @@ func secretScenarios() []scenario {
 	expectKeySourceChanged := expectCondition(shopApplication, "WorkloadReady", "False KeySourceChanged")
 	acceptKeys := followAdvice(`accept-keys=(\S+)`, "metadata: {annotations: {platform.steward.sh/accept-keys: %q}}")
 	applyWithDatabase := applyApplication("shop", webSpec+", database: {}"+migrating)
+	applyWithCache := applyApplication("shop", webSpec+", cache: {}")
 	empty := steps{apply(namespacesYAML)}
 	filled := empty.and(applyWithDatabase, applySecret("shop", token), saveHash)
 	return []scenario{
@@ -55,6 +73,16 @@ func secretScenarios() []scenario {
 			expectAbsent(shopSecret, shopDeployment, migrationJob),
 			applySecret("shop", token), expectReady(shopApplication),
 		}},
+		// The Application is created again before the garbage collector has deleted the password of its first cache.
+		{
+			name: "secret-of-a-deleted-application",
+			before: empty.and(applyWithCache, together(
+				remove(shopApplication), reconcileOnce(), removeChildrenExceptSecrets(),
+				applyWithCache, reconcileOnce(),
+				expectMessage("WorkloadReady", "written the credentials"), expectAbsent(shopDeployment),
+			)),
+			steps: steps{expectReady(shopApplication)},
+		},
 		{name: "own-secret-created-once", before: empty, steps: steps{
 			together(applyWithDatabase, release("fails")),
 			expectField(shopSecret, `{.metadata.annotations.sealedsecrets\.bitnami\.com/managed}`, "true"),

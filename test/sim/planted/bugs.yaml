@@ -209,6 +209,12 @@
   old: 'data, apply.IfUnchanged(data))'
   new: 'data)'
   foundBy: Faults/shop-second
+- name: secret-of-a-deleted-application
+  what: A re-created Application uses a Secret of its predecessor, which the garbage collector is about to delete.
+  file: controllers/steward/live/read_sources.go
+  old: 'if source.isOfPredecessor(app) {'
+  new: 'if source.isOfPredecessor(app) && false {'
+  foundBy: Scenarios/secret-of-a-deleted-application
 - name: autoscaler-undone
   what: The number of pods is reset because an old cache shows a Deployment that no autoscaler has changed.
   file: controllers/internal/apply/batch.go
