@@ -92,6 +92,8 @@ func migrationRetryScenarios() []scenario {
 			cancelRollback(), expectFailed,
 			patch("Secret platform/shop", "data: {A: Y2FuYXJ5LTE=}"), expectFailed, expectImageTag("1"),
 			expectCreations(migrationJob, 0),
+			// If a fault delays the restart, the Deployment records that delay until the release is no longer held.
+			release("1"), expectReady(shopApplication),
 		}},
 	}
 }
