@@ -76,13 +76,16 @@ func migrationAttemptScenarios() []scenario {
 				expectReady(shopApplication), expectImageTag("hangs"), expectNoEvent("unknown result"),
 			},
 		},
-		{name: "migration-failure-behind-the-cache", before: running.and(release("hangs")), steps: steps{
-			together(
+		// The Job is deleted as soon as the operator has recorded its failure. This happens without faults, because a
+		// Job that is deleted before its result has been recorded runs again.
+		{
+			name: "migration-failure-behind-the-cache",
+			before: hanging.and(together(
 				freezeRevisions, finishMigrationJob("Failed", "BackoffLimitExceeded"), reconcileOnce(), reconcileOnce(),
 				remove(migrationJob), reconcileOnce(), reconcileOnce(),
-			),
-			expectFailed, expectCreations(migrationJob, 0),
-		}},
+			)),
+			steps: steps{expectFailed, expectAbsent(migrationJob)},
+		},
 		{name: "migration-failure-outlives-its-job", before: running.and(release("fails")), steps: steps{
 			remove(migrationJob), expectFailed, expectMessage("Ready", "its Job no longer exists"),
 			expectCreations(migrationJob, 0),
