@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
@@ -93,11 +94,16 @@ var teamKeyPattern = regexp.MustCompile(`Secret payments/payments-terdut-key$|` 
 var operatorAccountPattern = regexp.MustCompile(`(account|key of user) terdut-operator|` +
 	`terdut-operator-credentials (metadata annotations|data key: a live key of user )`)
 
-// excuses reports whether a problem is an unavoidable result of the fault. These known exceptions are documented in
+// excuses reports whether a problem is an unavoidable result of the fault. The exceptions for keys are documented in
 // docs/on-call/keys.md.
 func (f *fault) excuses(r *run, category, line string) bool {
 	if f == nil || category != "final state" && category != "left behind" {
 		return false
+	}
+	if f.name == "overlap" && strings.Contains(line, steward.Domain+"/after-drain") {
+		// The second process reconciles before Kubernetes has observed the first one's change to a Deployment. Old pods
+		// may be terminating at that moment, so it must make the pod template unique.
+		return strings.HasPrefix(line, "unexpected: ")
 	}
 	credentials := strings.Contains(f.request, " Secret platform/terdut-operator-credentials ")
 	if expectOperatorKeyMissing().do(r) == nil {
