@@ -168,9 +168,12 @@
     if len(teams) > 99 {
 - name: owned-and-not-applied
   what: A child counts as settled when its fields are ours, before they have our values.
-  file: controllers/internal/apply/apply.go
-  old: 'delete(o.Annotations, HashAnnotation)'
-  new: ""
+  file: controllers/internal/apply/obstacle.go
+  old: 'return true, a.setManagedFields(ctx, live, entries)'
+  new: |-
+    entries, _ = claim(entries, fieldsOfManagers(entries, func(string) bool { return true }), want.GetAPIVersion())
+    	return true, Patch(ctx, a.Client, live, func(o *metav1.PartialObjectMetadata) { o.ManagedFields = entries })
+  foundBy: Faults/^fields-of-others$/^crash-after_@_K8S_patch_Deployment
 - name: policy-of-the-tier
   what: Data that was kept so far is deleted because the tier is a lower one now.
   file: controllers/steward/spec/data.go
