@@ -24,7 +24,8 @@ func teamRefScenarios() []scenario {
 			together(moveChildren("orders"), settleBriefly(), moveChildren("payments")), expectReady(tenantChildren...),
 		}, regressions: []string{"overlap @ REST POST /api/teams/{id}/integrations #1"}},
 		{name: "team-ref-changed-and-deleted", before: givenTwoTeams(), steps: steps{
-			together(moveChildren("orders"), settleBriefly(), remove(tenantChildren...)), expectAbsent(tenantChildren...),
+			together(moveChildren("orders"), settleBriefly(), remove(tenantChildren...)),
+			expectAbsent(tenantChildren...),
 		}},
 	}
 }
@@ -287,8 +288,8 @@ func TestChangedTeamRefLosesNoAlert(t *testing.T) {
 		runWithoutSettling(t, start.and(
 			setServerFault(failing),
 			moveChildren("orders"), runFor(longWait), expectSavedKeyValid(true),
-			moveChildren("payments"), runFor(shortWait), expectReady(tenantChildren...), expectChildrenInTeam("Payments"),
-			expectSavedKeyValid(true), expectNoStrays(),
+			moveChildren("payments"), runFor(shortWait), expectReady(tenantChildren...),
+			expectChildrenInTeam("Payments"), expectSavedKeyValid(true), expectNoStrays(),
 		)...)
 	})
 	t.Run("a rotation ends the grace period", func(t *testing.T) {
