@@ -3,8 +3,8 @@ name: terdut-operator
 description: A Kubernetes operator for on-call servers (terdut), applications with their databases (steward) and sandboxes (tend).
 type: application
 # The version of the release: `make generate` copies appVersion, which is version with a v, to all other places.
-version: 0.11.0
-appVersion: v0.11.0
+version: 0.12.0
+appVersion: v0.12.0
 kubeVersion: ">=1.31.0-0"
 home: https://git.ryuvia.com/niklas/terdut-operator
 sources:

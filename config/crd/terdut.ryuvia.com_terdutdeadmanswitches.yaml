@@ -6,7 +6,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     controller-gen.kubebuilder.io/version: v0.23.0
     kustomize.toolkit.fluxcd.io/prune: disabled
-    terdut.ryuvia.com/version: v0.11.0
+    terdut.ryuvia.com/version: v0.12.0
   name: terdutdeadmanswitches.terdut.ryuvia.com
 spec:
   group: terdut.ryuvia.com

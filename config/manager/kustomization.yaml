@@ -5,4 +5,4 @@ resources:
   - deployment.yaml
 images:
   - name: git.ryuvia.com/niklas/terdut-operator
-    newTag: v0.11.0
+    newTag: v0.12.0

@@ -57,3 +57,6 @@
 
 - version: "0.10"
   commit: 5ffbf453cfc9bc79a793dbf8b399bfd276b5eeb5
+
+- version: "0.11"
+  commit: d197091449dbf348f4b23c18f37cb9c24a0dfe43

@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 # The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
@@ -19,7 +19,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 rules:
   - apiGroups:
     - ""
@@ -270,7 +270,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups:
@@ -292,7 +292,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -391,7 +391,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -410,7 +410,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -437,7 +437,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -455,7 +455,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 spec:
   # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
@@ -476,7 +476,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     terdut.ryuvia.com/module: steward
 spec:
   replicas: 1
@@ -504,7 +504,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.11.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.12.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect

@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 # The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
@@ -19,7 +19,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 rules:
   - apiGroups:
     - ""
@@ -209,7 +209,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 rules:
   - apiGroups: [""]
     resources: [configmaps, persistentvolumeclaims, pods, secrets, serviceaccounts, services]
@@ -289,7 +289,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 rules:
   - apiGroups: [tendtech.io]
     resources: [apps]
@@ -305,7 +305,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -324,7 +324,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -351,7 +351,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -369,7 +369,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 spec:
   # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
@@ -390,7 +390,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     terdut.ryuvia.com/module: tend
 spec:
   replicas: 1
@@ -418,7 +418,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.11.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.12.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -488,7 +488,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 spec:
   matchConstraints:
     resourceRules:
@@ -522,7 +522,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 spec:
   matchConstraints:
     resourceRules:
@@ -596,7 +596,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 spec:
   matchConstraints:
     namespaceSelector:
@@ -620,7 +620,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 spec:
   matchConstraints:
     namespaceSelector:
@@ -676,7 +676,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 spec:
   policyName: terdut-operator-tend-names
   validationActions: [Deny]
@@ -688,7 +688,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 spec:
   policyName: terdut-operator-tend-owner
   validationActions: [Deny]
@@ -700,7 +700,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 spec:
   policyName: terdut-operator-tend-services
   validationActions: [Deny]
@@ -712,7 +712,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
 spec:
   policyName: terdut-operator-tend-hostnames
   validationActions: [Deny]

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 # The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
@@ -22,9 +22,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - ""
@@ -144,9 +144,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -176,8 +176,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.11.0
-    helm.sh/chart: terdut-operator-0.11.0
+    app.kubernetes.io/version: v0.12.0
+    helm.sh/chart: terdut-operator-0.12.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -208,8 +208,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.11.0
-    helm.sh/chart: terdut-operator-0.11.0
+    app.kubernetes.io/version: v0.12.0
+    helm.sh/chart: terdut-operator-0.12.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -236,8 +236,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.11.0
-    helm.sh/chart: terdut-operator-0.11.0
+    app.kubernetes.io/version: v0.12.0
+    helm.sh/chart: terdut-operator-0.12.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -285,9 +285,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -305,9 +305,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -327,9 +327,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -357,9 +357,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -378,9 +378,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
@@ -402,9 +402,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
     terdut.ryuvia.com/module: terdut
   annotations:
     terdut.ryuvia.com/set-values: ""
@@ -434,7 +434,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.11.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.12.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect

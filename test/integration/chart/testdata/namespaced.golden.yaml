@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 # The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
@@ -24,9 +24,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -54,9 +54,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
     terdut.ryuvia.com/module: terdut
 rules:
   - apiGroups:
@@ -174,9 +174,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
     terdut.ryuvia.com/module: terdut
 rules:
   - apiGroups:
@@ -294,9 +294,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -315,9 +315,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -336,9 +336,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -357,9 +357,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
     terdut.ryuvia.com/module: terdut
   annotations:
     terdut.ryuvia.com/set-values: "metrics.enabled server.database.dsn server.database.passwordSecret.name server.enabled server.namespace watchNamespaces watchNamespaces[1]"
@@ -389,7 +389,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.11.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.12.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -458,9 +458,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
   annotations:
     # Keep the TerdutServer when the Helm release is uninstalled. Deleting it would hang, because the operator would no
     # longer be running to remove its finalizer.

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 # The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
@@ -22,9 +22,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - ""
@@ -144,9 +144,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -166,9 +166,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -196,9 +196,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -217,9 +217,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
@@ -241,9 +241,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
     terdut.ryuvia.com/module: terdut
   annotations:
     terdut.ryuvia.com/set-values: "crds.upgrade modules.terdut.defaultGateway rbac.aggregate server.database.dsn server.database.passwordSecret.key server.database.passwordSecret.name server.deadman.matchers server.deadman.severity server.deadman.timeout server.enabled server.image.digest server.image.pullPolicy server.image.repository server.image.tag server.name server.namespace server.networking.hostname server.networking.listener server.networking.servicePort server.notify.fallbackTopic server.notify.ntfyURL server.notify.repeatEvery server.notify.tokenSecret.key server.notify.tokenSecret.name server.oidc.adminGroup server.oidc.allowedGroups server.oidc.allowedGroups[1] server.oidc.clientID server.oidc.clientSecret.key server.oidc.clientSecret.name server.oidc.enabled server.oidc.issuer server.oidc.name server.oidc.scopes server.oidc.sessionMaxAge server.passwordLogin server.replicas server.spec.allowedTeams.namespaces.from server.spec.allowedTeams.namespaces.selector.matchLabels[terdut.ryuvia.com/allowed] server.spec.credentials.rotateAfter server.spec.networking.hostname server.sweeper.archiveAfter server.sweeper.staleAfter"
@@ -273,7 +273,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.11.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.12.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -345,9 +345,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
   annotations:
     # Keep the TerdutServer when the Helm release is uninstalled. Deleting it would hang, because the operator would no
     # longer be running to remove its finalizer.

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   podSelector:
     matchLabels:
@@ -28,9 +28,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   podSelector:
     matchLabels:
@@ -48,9 +48,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   maxUnavailable: 1
   selector:
@@ -67,9 +67,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   maxUnavailable: 1
   selector:
@@ -86,9 +86,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 # The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
@@ -101,9 +101,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 # The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
@@ -115,9 +115,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - ""
@@ -237,9 +237,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -269,8 +269,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.11.0
-    helm.sh/chart: terdut-operator-0.11.0
+    app.kubernetes.io/version: v0.12.0
+    helm.sh/chart: terdut-operator-0.12.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -301,8 +301,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.11.0
-    helm.sh/chart: terdut-operator-0.11.0
+    app.kubernetes.io/version: v0.12.0
+    helm.sh/chart: terdut-operator-0.12.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -329,8 +329,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.11.0
-    helm.sh/chart: terdut-operator-0.11.0
+    app.kubernetes.io/version: v0.12.0
+    helm.sh/chart: terdut-operator-0.12.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -378,9 +378,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - ""
@@ -631,9 +631,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -662,9 +662,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups:
@@ -687,9 +687,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -789,9 +789,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -809,9 +809,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -829,9 +829,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -849,9 +849,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -871,9 +871,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -902,9 +902,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -932,9 +932,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -953,9 +953,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -974,9 +974,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
@@ -998,9 +998,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
@@ -1022,9 +1022,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
     terdut.ryuvia.com/module: terdut
   annotations:
     terdut.ryuvia.com/set-values: "modules.steward.enabled modules.steward.site.backupServiceAccount modules.steward.site.backupStore modules.steward.site.cacheImage modules.steward.site.certificateIssuer modules.steward.site.dataNodes.nodeSelector.pool modules.steward.site.dataNodes.tolerations modules.steward.site.databaseStorageClass modules.steward.site.gateway modules.steward.site.ingressAnnotations[alb.ingress.kubernetes.io/listen-ports] modules.steward.site.ingressClass modules.steward.site.monitoringLabels.release modules.steward.site.monitoringLabels.team modules.steward.site.peers.gateway modules.steward.site.peers.gateway[1] modules.steward.site.peers.prometheus modules.steward.site.prober.address modules.steward.site.prober.domains modules.steward.site.prober.domains[1] modules.steward.site.prober.module modules.steward.site.redisOperatorGroup modules.steward.site.resticImage modules.steward.site.routeAnnotationKeys modules.steward.site.routeAnnotationKeys[1] modules.steward.site.selinux modules.steward.site.sharedStorageClass modules.steward.site.volumeBackupSecret networkPolicy.enabled podDisruptionBudget.enabled"
@@ -1054,7 +1054,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.11.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.12.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -1126,9 +1126,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
     terdut.ryuvia.com/module: steward
   annotations:
     terdut.ryuvia.com/set-values: "modules.steward.enabled modules.steward.site.backupServiceAccount modules.steward.site.backupStore modules.steward.site.cacheImage modules.steward.site.certificateIssuer modules.steward.site.dataNodes.nodeSelector.pool modules.steward.site.dataNodes.tolerations modules.steward.site.databaseStorageClass modules.steward.site.gateway modules.steward.site.ingressAnnotations[alb.ingress.kubernetes.io/listen-ports] modules.steward.site.ingressClass modules.steward.site.monitoringLabels.release modules.steward.site.monitoringLabels.team modules.steward.site.peers.gateway modules.steward.site.peers.gateway[1] modules.steward.site.peers.prometheus modules.steward.site.prober.address modules.steward.site.prober.domains modules.steward.site.prober.domains[1] modules.steward.site.prober.module modules.steward.site.redisOperatorGroup modules.steward.site.resticImage modules.steward.site.routeAnnotationKeys modules.steward.site.routeAnnotationKeys[1] modules.steward.site.selinux modules.steward.site.sharedStorageClass modules.steward.site.volumeBackupSecret networkPolicy.enabled podDisruptionBudget.enabled"
@@ -1158,7 +1158,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.11.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.12.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -1182,7 +1182,7 @@ spec:
             - --steward-peer=gateway:infra:app=traefik
             - --steward-peer=gateway:edge:app.kubernetes.io/name=envoy,tier=public
             - --steward-peer=prometheus:none
-            - --steward-wait-image=git.ryuvia.com/niklas/terdut-operator:v0.11.0
+            - --steward-wait-image=git.ryuvia.com/niklas/terdut-operator:v0.12.0
             - --steward-prober-address=blackbox.monitoring.svc:9115
             - --steward-prober-module=steward
             - --steward-prober-domains=example.com,example.org

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 # The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
@@ -22,9 +22,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - ""
@@ -212,9 +212,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -245,9 +245,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups: [""]
     resources: [configmaps, persistentvolumeclaims, pods, secrets, serviceaccounts, services]
@@ -328,9 +328,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups: [tendtech.io]
     resources: [apps]
@@ -347,9 +347,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -367,9 +367,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -387,9 +387,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -409,9 +409,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -439,9 +439,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -460,9 +460,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
@@ -484,9 +484,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
     terdut.ryuvia.com/module: tend
   annotations:
     terdut.ryuvia.com/set-values: "metrics.serviceMonitor.enabled metrics.serviceMonitor.labels.release modules.tend.class.caps.cpu modules.tend.class.caps.memory modules.tend.class.caps.pods modules.tend.class.caps.storage modules.tend.enabled modules.tend.perimeter.edge modules.tend.perimeter.gateways modules.tend.users modules.terdut.enabled"
@@ -516,7 +516,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.11.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.12.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -587,9 +587,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   caps:
     cpu: "4"
@@ -661,8 +661,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator-tend
-    app.kubernetes.io/version: v0.11.0
-    helm.sh/chart: terdut-operator-0.11.0
+    app.kubernetes.io/version: v0.12.0
+    helm.sh/chart: terdut-operator-0.12.0
     release: prometheus
 spec:
   groups:
@@ -753,8 +753,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator-tend
-    app.kubernetes.io/version: v0.11.0
-    helm.sh/chart: terdut-operator-0.11.0
+    app.kubernetes.io/version: v0.12.0
+    helm.sh/chart: terdut-operator-0.12.0
     release: prometheus
 spec:
   selector:
@@ -774,9 +774,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   matchConstraints:
     resourceRules:
@@ -811,9 +811,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   matchConstraints:
     resourceRules:
@@ -888,9 +888,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   matchConstraints:
     namespaceSelector:
@@ -915,9 +915,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   matchConstraints:
     namespaceSelector:
@@ -974,9 +974,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   policyName: terdut-operator-tend-names
   validationActions: [Deny]
@@ -989,9 +989,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   policyName: terdut-operator-tend-owner
   validationActions: [Deny]
@@ -1004,9 +1004,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   policyName: terdut-operator-tend-services
   validationActions: [Deny]
@@ -1019,9 +1019,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.11.0"
+    app.kubernetes.io/version: "v0.12.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.11.0
+    helm.sh/chart: terdut-operator-0.12.0
 spec:
   policyName: terdut-operator-tend-hostnames
   validationActions: [Deny]
