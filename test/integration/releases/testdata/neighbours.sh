@@ -8,6 +8,8 @@ start_database() {
 	await -n "$1" "cluster/$2" --for=create
 	instances=$(kubectl -n "$1" get "cluster/$2" -o jsonpath='{.spec.instances}')
 	image=$(kubectl -n "$1" get "cluster/$2" -o jsonpath='{.spec.imageName}')
+	major=$(kubectl -n "$1" get "cluster/$2" -o jsonpath='{.spec.imageCatalogRef.major}')
+	[[ -z $major ]] || image=$(kubectl get clusterimagecatalog/postgresql -o jsonpath="{.spec.images[?(@.major==$major)].image}")
 	image=${image:-ghcr.io/cloudnative-pg/postgresql:18.0-system-trixie}
 	major=${image##*:}
 	names=$(seq -s, -f "$2-%g" "$instances")

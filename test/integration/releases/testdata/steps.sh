@@ -41,11 +41,21 @@ settle() {
 	await "$2" -A -l '!leaving' --for=condition=Ready
 }
 
-# rotate replaces a webhook key and the operator's keys, whose grace periods then run.
+# reconcile_applications NAMESPACE/NAME... has Applications reconciled once more, whether or not they are Ready.
+reconcile_applications() {
+	local app token=$RANDOM
+	for app; do
+		kubectl -n "${app%/*}" annotate "sapp/${app#*/}" --overwrite platform.steward.sh/reconcile=$token
+		await -n "${app%/*}" "sapp/${app#*/}" --for=jsonpath='{.status.reconciled}'=$token
+	done
+}
+
+# rotate [TOKEN] replaces a webhook key and the operator's keys, whose grace periods then run.
 rotate() {
-	kubectl -n payments annotate terdutalertsource/rotated terdut.ryuvia.com/rotate=1
-	kubectl -n oncall annotate terdutserver/scoped terdutserver/mirrored terdut.ryuvia.com/rotate=1
-	await -n payments terdutalertsource/rotated --for=jsonpath='{.status.rotated}'=1
+	local token=${1:-1}
+	kubectl -n payments annotate --overwrite terdutalertsource/rotated terdut.ryuvia.com/rotate="$token"
+	kubectl -n oncall annotate --overwrite terdutserver/scoped terdutserver/mirrored terdut.ryuvia.com/rotate="$token"
+	await -n payments terdutalertsource/rotated --for=jsonpath='{.status.rotated}'="$token"
 }
 
 # begin_deletion deletes objects while no operator runs, so that their finalizers stay.
