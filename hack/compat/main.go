@@ -1,6 +1,6 @@
-// Command compat checks that the working tree is backward compatible with every operator version listed in
-// releases.yaml. It fails if an exported Go API, a CRD field, a chart value, a flag or a command was removed or changed
-// incompatibly. Run it in the hack/compat directory.
+// Command compat checks the working tree against the operator versions listed in releases.yaml. It fails if a CRD field
+// of any release was removed or changed incompatibly, or an exported Go name, a chart value, a flag or a command of the
+// latest release. Run it in the hack/compat directory.
 package main
 
 import (
@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,18 +20,27 @@ import (
 
 const releasesFile = "hack/compat/releases.yaml"
 
-// release is an entry in releases.yaml: an earlier operator version that the working tree must stay compatible with.
-type release struct {
-	Version, Commit string
-	Exceptions      []exception
+// history is the content of releases.yaml.
+type history struct {
+	// Releases is sorted from oldest to latest.
+	Releases   []release
+	Exceptions []exception
 }
 
-// exception lists incompatible changes that are accepted. Each change must be written exactly as this command prints
-// it.
+type release struct {
+	Version, Commit string
+}
+
+// exception lists incompatible changes that are accepted.
 type exception struct {
-	Why     string
+	// Changelog is a quotation from the upgrade step that covers the changes.
+	Changelog string
+	// Changes must be written exactly as this command prints them.
 	Changes []string
 }
+
+// A comparer returns the incompatible changes between two source trees.
+type comparer func(old, current string) ([]string, error)
 
 func main() {
 	if err := run("../..", os.Stdout); err != nil {
@@ -40,51 +50,76 @@ func main() {
 }
 
 func run(root string, progress io.Writer) error {
-	var releases []release
-	if err := readYAML(filepath.Join(root, releasesFile), &releases); err != nil {
+	var h history
+	if err := readYAML(filepath.Join(root, releasesFile), &h); err != nil {
 		return err
 	}
-	if len(releases) == 0 {
+	if len(h.Releases) == 0 {
 		return errors.New(releasesFile + " lists no release")
 	}
-	var problems []error
-	for _, r := range releases {
-		_, _ = fmt.Fprintf(progress, "compat: comparing with %s\n", r.Version)
-		old, err := r.unpack(root)
-		if err != nil {
-			return err
-		}
-		var changes []string
-		for _, compare := range []func(old, current string) ([]string, error){goChanges, schemaChanges, flagChanges} {
-			found, err := compare(old, root)
-			if err != nil {
-				return fmt.Errorf("compare with %s: %w", r.Version, err)
-			}
-			changes = append(changes, found...)
-		}
-		problems = append(problems, r.check(changes))
+	changelog, err := os.ReadFile(filepath.Join(root, "CHANGELOG.md"))
+	if err != nil {
+		return err
 	}
-	return errors.Join(problems...)
+	broken := map[string][]string{}
+	for i, r := range h.Releases {
+		_, _ = fmt.Fprintf(progress, "compat: comparing with %s\n", r.Version)
+		comparers := []comparer{definitionChanges}
+		if i == len(h.Releases)-1 {
+			comparers = append(comparers, goChanges, valueChanges, flagChanges)
+		}
+		changes, err := r.changes(root, comparers)
+		if err != nil {
+			return fmt.Errorf("compare with %s: %w", r.Version, err)
+		}
+		for _, change := range changes {
+			broken[change] = append(broken[change], r.Version)
+		}
+	}
+	return check(broken, h.Exceptions, string(changelog))
 }
 
-// check compares the detected incompatible changes with the exceptions listed for this version. It returns an error if
-// a change is not covered by an exception, or if an exception lists a change that was not detected.
-func (r release) check(changes []string) error {
+// check returns an error if a change has no exception, or if an exception is stale or has no upgrade step. The broken
+// parameter maps each incompatible change to the versions that it affects.
+func check(broken map[string][]string, exceptions []exception, changelog string) error {
 	var problems []error
-	for _, e := range r.Exceptions {
+	unwrapped := strings.Join(strings.Fields(changelog), " ")
+	for _, e := range exceptions {
+		if e.Changelog == "" || !strings.Contains(unwrapped, e.Changelog) {
+			problems = append(problems, fmt.Errorf("an exception must quote its upgrade step, but CHANGELOG.md lacks %q", e.Changelog))
+		}
 		for _, accepted := range e.Changes {
-			if !slices.Contains(changes, accepted) {
-				problems = append(problems, fmt.Errorf("stale exception for %s, remove it from %s: %s", r.Version, releasesFile, accepted))
+			if broken[accepted] == nil {
+				problems = append(problems, fmt.Errorf("stale exception, remove it from %s: %s", releasesFile, accepted))
 			}
-			changes = slices.DeleteFunc(changes, func(c string) bool { return c == accepted })
+			delete(broken, accepted)
 		}
 	}
-	if len(changes) > 0 {
-		slices.Sort(changes)
-		problems = append(problems, fmt.Errorf("not compatible with %s; keep the old form beside the new one, and mark it as deprecated:\n  %s",
-			r.Version, strings.Join(changes, "\n  ")))
+	if len(broken) == 0 {
+		return errors.Join(problems...)
 	}
-	return errors.Join(problems...)
+	message := "these changes are not compatible. Undo them, or add an upgrade step to CHANGELOG.md and an exception to " +
+		releasesFile + ":"
+	for _, change := range slices.Sorted(maps.Keys(broken)) {
+		message += fmt.Sprintf("\n  %s (in %s)", change, strings.Join(broken[change], ", "))
+	}
+	return errors.Join(append(problems, errors.New(message))...)
+}
+
+// changes returns the incompatible changes that the comparers find between a release and the working tree.
+func (r release) changes(root string, comparers []comparer) (all []string, _ error) {
+	old, err := r.unpack(root)
+	if err != nil {
+		return nil, err
+	}
+	for _, compare := range comparers {
+		found, err := compare(old, root)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return all, nil
 }
 
 // unpack extracts the source code of an earlier operator version into a directory, and returns the directory's path. It

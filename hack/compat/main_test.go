@@ -25,7 +25,8 @@ var project = map[string]string{
   list: {maxItems: 5, items: {properties: {port: {type: integer, minimum: 1}}}}}}}}]}}`,
 	"charts/terdut-operator/values.schema.json": `{"additionalProperties": false, "properties": {"image": {"$ref": "#/definitions/i"}},
   "definitions": {"i": {"properties": {"tag": {"type": ["string", "null"]}}}}}`,
-	releasesFile: `[{version: "1.0", commit: HEAD, exceptions: []}]`,
+	releasesFile:   `{releases: [{version: "1.0", commit: HEAD}], exceptions: []}`,
+	"CHANGELOG.md": "- In Go, stop\n  setting Size.",
 }
 
 // write writes the files of project under root. edits holds pairs of old and new strings to replace in them.
@@ -42,15 +43,32 @@ func write(t *testing.T, root string, edits ...string) {
 	}
 }
 
-func TestRun(t *testing.T) {
-	root := t.TempDir()
-	write(t, root)
+// commit writes the edited project under root, and commits it.
+func commit(t *testing.T, root string, edits ...string) {
+	t.Helper()
+	write(t, root, edits...)
 	for _, args := range []string{"init", "add .", "-c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -m release"} {
 		if _, err := output(root, nil, "git", strings.Fields(args)...); err != nil {
 			t.Fatal(err)
 		}
 	}
-	const excepted = `exceptions: [{changes: ["api Spec.Size: removed"]}]`
+}
+
+func TestOnlyTheDefinitionsOfEarlierReleasesCount(t *testing.T) {
+	root := t.TempDir()
+	commit(t, root, "Size int", "Size, Old int", `"qps"`, `"old"`, `"tag"`, `"old"`, "mode:", "old: {}, mode:")
+	commit(t, root)
+	write(t, root, "releases: [", `releases: [{version: "0.9", commit: HEAD~1}, `)
+	err := run(root, io.Discard)
+	if err == nil || !strings.HasSuffix(err.Error(), ":\n  things/v1.old: removed (in 0.9)") {
+		t.Errorf("got %v, want only the removed field of the CRD", err)
+	}
+}
+
+func TestRun(t *testing.T) {
+	root := t.TempDir()
+	commit(t, root)
+	const excepted = `exceptions: [{changelog: stop setting Size, changes: ["api Spec.Size: removed"]}]`
 	for _, edits := range [][]string{
 		nil,
 		{"Size int", "Size, More int", "[A, B]", "[A, B, C]", "maxItems: 5", "maxItems: 6", "minimum: 1", "minimum: 0", "mode:", "more: {}, mode:"},
@@ -88,7 +106,9 @@ func TestRun(t *testing.T) {
 		{`"o"`, `"f"`, "op -o (String): removed"},
 		{"StringP", "StringSliceP", "op -o (String): removed"},
 		{"plan FILE", "diff FILE", "op plan: removed"},
-		{"exceptions: []", excepted, "stale exception for 1.0"},
+		{"exceptions: []", excepted, "stale exception"},
+		{"exceptions: []", "exceptions: [{changelog: Rename it}]", `CHANGELOG.md lacks "Rename it"`},
+		{"exceptions: []", "exceptions: [{}]", "must quote its upgrade step"},
 		{"HEAD", "abcdef1", "git fetch --depth=1 origin abcdef1"},
 	} {
 		write(t, root, c.old, c.new)

@@ -46,8 +46,16 @@ func (t *typeNames) UnmarshalJSON(data []byte) error {
 	return json.Unmarshal(data, (*[]string)(t))
 }
 
-// schemaChanges returns the incompatible changes to the CRDs and to the schema of the chart values.
-func schemaChanges(old, current string) ([]string, error) {
+func definitionChanges(old, current string) ([]string, error) {
+	return schemaChanges(old, current, definitionSchemas)
+}
+
+func valueChanges(old, current string) ([]string, error) {
+	return schemaChanges(old, current, valueSchemas)
+}
+
+// schemaChanges returns the incompatible changes to the schemas that a function reads from each source tree.
+func schemaChanges(old, current string, schemas func(root string) (map[string]*schema, error)) ([]string, error) {
 	before, err := schemas(old)
 	if err != nil {
 		return nil, err
@@ -65,12 +73,16 @@ func schemaChanges(old, current string) ([]string, error) {
 	return changes, nil
 }
 
-// schemas reads the schemas in a source tree: one for the chart values, and one for each served version of each CRD.
-func schemas(root string) (map[string]*schema, error) {
-	all := map[string]*schema{"values": {}}
-	if err := readYAML(filepath.Join(root, "charts/terdut-operator/values.schema.json"), all["values"]); err != nil {
-		return nil, err
-	}
+// valueSchemas reads the schema of the chart values in a source tree.
+func valueSchemas(root string) (map[string]*schema, error) {
+	values := &schema{}
+	err := readYAML(filepath.Join(root, "charts/terdut-operator/values.schema.json"), values)
+	return map[string]*schema{"values": values}, err
+}
+
+// definitionSchemas reads the schema of each served version of each CRD in a source tree.
+func definitionSchemas(root string) (map[string]*schema, error) {
+	all := map[string]*schema{}
 	files, err := filepath.Glob(filepath.Join(root, "config/crd/*_*.yaml"))
 	if err != nil || len(files) == 0 {
 		return nil, fmt.Errorf("%s has no definitions in config/crd", root)
