@@ -191,7 +191,7 @@ func TestPipelineHotfix(t *testing.T) {
 }
 
 func TestPipelineConversion(t *testing.T) {
-	const heading = "Convert a copy of the 0.9 sample"
+	conversion := page.Code(t, "../CHANGELOG.md", "Convert your copy of the stages sample", "git archive")
 	p := newPipeline(t, "production")
 	p.as(teamMember, `cp -R "$OPERATOR"/test/integration/plugin/testdata/stages-0.9/. deploy`)
 	p.adapt("deploy/release.sh deploy/production")
@@ -212,7 +212,7 @@ func TestPipelineConversion(t *testing.T) {
 
 	t.Log("the conversion changes nothing in production")
 	for range 2 {
-		p.as(teamMember, p.recipe(stagesGuide, heading, "git archive"))
+		p.as(teamMember, conversion)
 	}
 	p.push("")
 	p.applyByHand()
