@@ -296,8 +296,6 @@ type CreatedServiceAccountKey struct {
 // DayCount defines model for DayCount.
 type DayCount struct {
 	Count int64 `json:"count"`
-	// Deprecated: the server does not send it; use Day.
-	Date string `json:"date,omitempty"`
 
 	// Day The day of the week, from 0 (Sunday) to 6 (Saturday).
 	Day     int    `json:"day"`
@@ -394,8 +392,6 @@ type Incident struct {
 	// AssignedTo The username of the user to whom the incident is assigned.
 	AssignedTo   string `json:"assigned_to,omitempty"`
 	AssignedToID *int64 `json:"assigned_to_id,omitempty"`
-	// Deprecated: the server does not send it; use TriggeredAt.
-	CreatedAt time.Time `json:"created_at,omitempty,omitzero"`
 
 	// GroupKey The groupKey from the Alertmanager notification.
 	GroupKey    string            `json:"group_key"`
@@ -546,9 +542,7 @@ type TeamRequest struct {
 
 // TimelineEvent defines model for TimelineEvent.
 type TimelineEvent struct {
-	AlertID *int64 `json:"alert_id,omitempty"`
-	// Deprecated: the server does not send it; use Detail.
-	Content   string    `json:"content,omitempty"`
+	AlertID   *int64    `json:"alert_id,omitempty"`
 	CreatedAt time.Time `json:"created_at"`
 
 	// Detail Details that depend on the type of the event, such as the text of a note or the kind of a notification.
@@ -556,9 +550,7 @@ type TimelineEvent struct {
 	ID         int64     `json:"id"`
 	IncidentID int64     `json:"incident_id"`
 	Type       EventType `json:"type"`
-	// Deprecated: use Username.
-	UserID   *int64 `json:"user_id,omitempty"`
-	Username string `json:"username,omitempty"`
+	Username   string    `json:"username,omitempty"`
 }
 
 // User defines model for User.

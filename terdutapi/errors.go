@@ -44,6 +44,10 @@ var (
 	ErrNoAnswer = errors.New("no answer")
 )
 
+// ErrBadArgument indicates that a request was not sent because an argument cannot identify any object, such as an ID of
+// 0.
+var ErrBadArgument = errors.New("unusable argument")
+
 // Error describes an HTTP response that reports a failure or that the client cannot use. The error text contains
 // neither keys nor the request's query string. The only part of the response body that it includes is Message.
 type Error struct {

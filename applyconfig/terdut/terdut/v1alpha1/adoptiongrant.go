@@ -5,9 +5,6 @@ package v1alpha1
 // AdoptionGrantApplyConfiguration represents a declarative configuration of the AdoptionGrant type for use
 // with apply.
 //
-// AdoptionLeave permits one namespace to adopt existing teams.
-//
-// Deprecated: use AdoptionGrant.
 // AdoptionGrant permits one namespace to take over existing teams on the server.
 type AdoptionGrantApplyConfiguration struct {
 	// namespace is the namespace whose TerdutTeams may adopt teams, such as payments.
