@@ -104,24 +104,16 @@ func (in *ApplicationSpec) DeepCopyInto(out *ApplicationSpec) {
 	}
 	if in.Workers != nil {
 		in, out := &in.Workers, &out.Workers
-		*out = new([]Worker)
-		if **in != nil {
-			in, out := *in, *out
-			*out = make([]Worker, len(*in))
-			for i := range *in {
-				(*in)[i].DeepCopyInto(&(*out)[i])
-			}
+		*out = make([]Worker, len(*in))
+		for i := range *in {
+			(*in)[i].DeepCopyInto(&(*out)[i])
 		}
 	}
 	if in.Jobs != nil {
 		in, out := &in.Jobs, &out.Jobs
-		*out = new([]Job)
-		if **in != nil {
-			in, out := *in, *out
-			*out = make([]Job, len(*in))
-			for i := range *in {
-				(*in)[i].DeepCopyInto(&(*out)[i])
-			}
+		*out = make([]Job, len(*in))
+		for i := range *in {
+			(*in)[i].DeepCopyInto(&(*out)[i])
 		}
 	}
 	if in.Volume != nil {
@@ -362,21 +354,13 @@ func (in *Database) DeepCopyInto(out *Database) {
 	}
 	if in.Extensions != nil {
 		in, out := &in.Extensions, &out.Extensions
-		*out = new([]Extension)
-		if **in != nil {
-			in, out := *in, *out
-			*out = make([]Extension, len(*in))
-			copy(*out, *in)
-		}
+		*out = make([]Extension, len(*in))
+		copy(*out, *in)
 	}
 	if in.AdditionalDatabases != nil {
 		in, out := &in.AdditionalDatabases, &out.AdditionalDatabases
-		*out = new([]LogicalDatabaseName)
-		if **in != nil {
-			in, out := *in, *out
-			*out = make([]LogicalDatabaseName, len(*in))
-			copy(*out, *in)
-		}
+		*out = make([]LogicalDatabaseName, len(*in))
+		copy(*out, *in)
 	}
 	if in.Restore != nil {
 		in, out := &in.Restore, &out.Restore
@@ -552,12 +536,8 @@ func (in *HealthCheck) DeepCopyInto(out *HealthCheck) {
 	*out = *in
 	if in.Command != nil {
 		in, out := &in.Command, &out.Command
-		*out = new([]string)
-		if **in != nil {
-			in, out := *in, *out
-			*out = make([]string, len(*in))
-			copy(*out, *in)
-		}
+		*out = make([]string, len(*in))
+		copy(*out, *in)
 	}
 }
 
@@ -718,12 +698,8 @@ func (in *Observability) DeepCopyInto(out *Observability) {
 	}
 	if in.Alerts != nil {
 		in, out := &in.Alerts, &out.Alerts
-		*out = new([]Alert)
-		if **in != nil {
-			in, out := *in, *out
-			*out = make([]Alert, len(*in))
-			copy(*out, *in)
-		}
+		*out = make([]Alert, len(*in))
+		copy(*out, *in)
 	}
 }
 

@@ -62,7 +62,7 @@ func TestUserOfZalandoComesFromItsSecret(t *testing.T) {
 	} {
 		g := NewWithT(t)
 		server := &v1alpha1.TerdutServer{ObjectMeta: metav1.ObjectMeta{Namespace: "oncall", Name: "terdut"}}
-		server.Spec.Database = v1alpha1.ServerDatabase{PostgresClusterRef: &v1alpha1.DatabaseClusterRef{Name: "pg"}, NoRestartOnRotation: c.noRestart}
+		server.Spec.Database = v1alpha1.ServerDatabase{PostgresClusterRef: &v1alpha1.DatabaseClusterRef{Name: "pg"}, RestartOnRotation: new(!c.noRestart)}
 		secret := &corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "oncall", Name: name},
 			Data:       map[string][]byte{"username": []byte(c.user), "password": []byte("opens nothing")},

@@ -61,7 +61,7 @@ func TestCloudNativePG(t *testing.T) {
 }
 
 func TestNoRestartOnRotation(t *testing.T) {
-	x := env.Install(t, refserver.Options{}, func(s *v1alpha1.TerdutServerSpec) { s.Database.NoRestartOnRotation = true })
+	x := env.Install(t, refserver.Options{}, func(s *v1alpha1.TerdutServerSpec) { s.Database.RestartOnRotation = new(false) })
 	x.Ready(x.Server)
 	before := podTemplate(x)
 	pod := &corev1.Pod{ObjectMeta: about(x, "terdut-a"), Spec: *before.Spec.DeepCopy()}

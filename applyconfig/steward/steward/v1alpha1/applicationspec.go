@@ -35,10 +35,10 @@ type ApplicationSpecApplyConfiguration struct {
 	Rollout *RolloutApplyConfiguration `json:"rollout,omitempty"`
 	// workers are long-running processes in addition to the workload. Each worker runs as its own Deployment. It
 	// inherits the workload's settings, except for args, ports, healthCheck, sidecars, replicas and strategy.
-	Workers *[]WorkerApplyConfiguration `json:"workers,omitempty"`
+	Workers []WorkerApplyConfiguration `json:"workers,omitempty"`
 	// jobs are commands that run on a schedule, each as its own CronJob. A job inherits the workload's container and
 	// pod settings, except for args, ports, healthCheck and sidecars.
-	Jobs *[]JobApplyConfiguration `json:"jobs,omitempty"`
+	Jobs []JobApplyConfiguration `json:"jobs,omitempty"`
 	// volume provides persistent storage for files. It is a PersistentVolumeClaim that the workload, migration, workers
 	// and jobs all mount.
 	Volume *VolumeApplyConfiguration `json:"volume,omitempty"`
@@ -129,42 +129,28 @@ func (b *ApplicationSpecApplyConfiguration) WithRollout(value *RolloutApplyConfi
 	return b
 }
 
-func (b *ApplicationSpecApplyConfiguration) ensureWorkerApplyConfigurationExists() {
-	if b.Workers == nil {
-		b.Workers = &[]WorkerApplyConfiguration{}
-	}
-}
-
 // WithWorkers adds the given value to the Workers field in the declarative configuration
 // and returns the receiver, so that objects can be build by chaining "With" function invocations.
 // If called multiple times, values provided by each call will be appended to the Workers field.
 func (b *ApplicationSpecApplyConfiguration) WithWorkers(values ...*WorkerApplyConfiguration) *ApplicationSpecApplyConfiguration {
-	b.ensureWorkerApplyConfigurationExists()
 	for i := range values {
 		if values[i] == nil {
 			panic("nil value passed to WithWorkers")
 		}
-		*b.Workers = append(*b.Workers, *values[i])
+		b.Workers = append(b.Workers, *values[i])
 	}
 	return b
-}
-
-func (b *ApplicationSpecApplyConfiguration) ensureJobApplyConfigurationExists() {
-	if b.Jobs == nil {
-		b.Jobs = &[]JobApplyConfiguration{}
-	}
 }
 
 // WithJobs adds the given value to the Jobs field in the declarative configuration
 // and returns the receiver, so that objects can be build by chaining "With" function invocations.
 // If called multiple times, values provided by each call will be appended to the Jobs field.
 func (b *ApplicationSpecApplyConfiguration) WithJobs(values ...*JobApplyConfiguration) *ApplicationSpecApplyConfiguration {
-	b.ensureJobApplyConfigurationExists()
 	for i := range values {
 		if values[i] == nil {
 			panic("nil value passed to WithJobs")
 		}
-		*b.Jobs = append(*b.Jobs, *values[i])
+		b.Jobs = append(b.Jobs, *values[i])
 	}
 	return b
 }

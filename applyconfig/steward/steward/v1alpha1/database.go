@@ -44,11 +44,11 @@ type DatabaseApplyConfiguration struct {
 	Backup *BackupApplyConfiguration `json:"backup,omitempty"`
 	// extensions lists the PostgreSQL extensions to install. They are installed before a migration starts. Removing an
 	// extension from the list does not drop it.
-	Extensions *[]stewardv1alpha1.Extension `json:"extensions,omitempty"`
+	Extensions []stewardv1alpha1.Extension `json:"extensions,omitempty"`
 	// additionalDatabases lists databases to create in addition to the default database, which is named app. They have
 	// the same owner and extensions, and are created before a migration starts. Removing a name from the list does not
 	// drop the database.
-	AdditionalDatabases *[]stewardv1alpha1.LogicalDatabaseName `json:"additionalDatabases,omitempty"`
+	AdditionalDatabases []stewardv1alpha1.LogicalDatabaseName `json:"additionalDatabases,omitempty"`
 	// restore initializes a new database from a backup. It does not change a database that already exists.
 	Restore *RestoreApplyConfiguration `json:"restore,omitempty"`
 	// deletionPolicy determines whether the database is kept or deleted when you remove this block or delete the
@@ -143,19 +143,23 @@ func (b *DatabaseApplyConfiguration) WithBackup(value *BackupApplyConfiguration)
 	return b
 }
 
-// WithExtensions sets the Extensions field in the declarative configuration to the given value
-// and returns the receiver, so that objects can be built by chaining "With" function invocations.
-// If called multiple times, the Extensions field is set to the value of the last call.
-func (b *DatabaseApplyConfiguration) WithExtensions(value []stewardv1alpha1.Extension) *DatabaseApplyConfiguration {
-	b.Extensions = &value
+// WithExtensions adds the given value to the Extensions field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Extensions field.
+func (b *DatabaseApplyConfiguration) WithExtensions(values ...stewardv1alpha1.Extension) *DatabaseApplyConfiguration {
+	for i := range values {
+		b.Extensions = append(b.Extensions, values[i])
+	}
 	return b
 }
 
-// WithAdditionalDatabases sets the AdditionalDatabases field in the declarative configuration to the given value
-// and returns the receiver, so that objects can be built by chaining "With" function invocations.
-// If called multiple times, the AdditionalDatabases field is set to the value of the last call.
-func (b *DatabaseApplyConfiguration) WithAdditionalDatabases(value []stewardv1alpha1.LogicalDatabaseName) *DatabaseApplyConfiguration {
-	b.AdditionalDatabases = &value
+// WithAdditionalDatabases adds the given value to the AdditionalDatabases field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the AdditionalDatabases field.
+func (b *DatabaseApplyConfiguration) WithAdditionalDatabases(values ...stewardv1alpha1.LogicalDatabaseName) *DatabaseApplyConfiguration {
+	for i := range values {
+		b.AdditionalDatabases = append(b.AdditionalDatabases, values[i])
+	}
 	return b
 }
 

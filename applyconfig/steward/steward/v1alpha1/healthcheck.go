@@ -11,7 +11,7 @@ type HealthCheckApplyConfiguration struct {
 	Path *string `json:"path,omitempty"`
 	// command checks the container by running a command in it, without a shell. The check passes if the command exits
 	// with 0.
-	Command *[]string `json:"command,omitempty"`
+	Command []string `json:"command,omitempty"`
 	// grpc checks the container by calling the standard gRPC health service, without TLS.
 	GRPC *bool `json:"grpc,omitempty"`
 	// port is the port number for an HTTP or gRPC check. Defaults to the first port.
@@ -51,11 +51,13 @@ func (b *HealthCheckApplyConfiguration) WithPath(value string) *HealthCheckApply
 	return b
 }
 
-// WithCommand sets the Command field in the declarative configuration to the given value
-// and returns the receiver, so that objects can be built by chaining "With" function invocations.
-// If called multiple times, the Command field is set to the value of the last call.
-func (b *HealthCheckApplyConfiguration) WithCommand(value []string) *HealthCheckApplyConfiguration {
-	b.Command = &value
+// WithCommand adds the given value to the Command field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Command field.
+func (b *HealthCheckApplyConfiguration) WithCommand(values ...string) *HealthCheckApplyConfiguration {
+	for i := range values {
+		b.Command = append(b.Command, values[i])
+	}
 	return b
 }
 

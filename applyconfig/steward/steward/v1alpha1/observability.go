@@ -15,7 +15,7 @@ type ObservabilityApplyConfiguration struct {
 	// alerts lists your own Prometheus alerts. If an alert is invalid, its previous rule stays in effect, and the
 	// MonitoringReady condition reports a warning. These alerts are paused while the Application is suspended, and are
 	// not created in a sandbox.
-	Alerts *[]AlertApplyConfiguration `json:"alerts,omitempty"`
+	Alerts []AlertApplyConfiguration `json:"alerts,omitempty"`
 }
 
 // ObservabilityApplyConfiguration constructs a declarative configuration of the Observability type for use with
@@ -40,22 +40,15 @@ func (b *ObservabilityApplyConfiguration) WithObjectives(value *ObjectivesApplyC
 	return b
 }
 
-func (b *ObservabilityApplyConfiguration) ensureAlertApplyConfigurationExists() {
-	if b.Alerts == nil {
-		b.Alerts = &[]AlertApplyConfiguration{}
-	}
-}
-
 // WithAlerts adds the given value to the Alerts field in the declarative configuration
 // and returns the receiver, so that objects can be build by chaining "With" function invocations.
 // If called multiple times, values provided by each call will be appended to the Alerts field.
 func (b *ObservabilityApplyConfiguration) WithAlerts(values ...*AlertApplyConfiguration) *ObservabilityApplyConfiguration {
-	b.ensureAlertApplyConfigurationExists()
 	for i := range values {
 		if values[i] == nil {
 			panic("nil value passed to WithAlerts")
 		}
-		*b.Alerts = append(*b.Alerts, *values[i])
+		b.Alerts = append(b.Alerts, *values[i])
 	}
 	return b
 }
