@@ -236,7 +236,7 @@ func TestSteward(t *testing.T) {
 // the pods must comply with the restricted Pod Security Standard.
 func TestAccepted(t *testing.T) {
 	g := NewWithT(t)
-	output, err := plane.Kubectl(t.Context(), "apply", "--server-side", "--force-conflicts", "-f", chart+"/crds").CombinedOutput()
+	output, err := plane.Kubectl(t.Context(), "apply", "--server-side", "--force-conflicts", "-k", root+"/config/crd").CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), "%s", output)
 	for _, name := range []string{"terdut-system", "oncall", "payments"} {
 		g.Expect(admin.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{

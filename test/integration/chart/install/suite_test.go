@@ -83,7 +83,7 @@ func run(m *testing.M) (code int, err error) {
 	// Install the CRDs up front for TestLife, because the garbage collector only discovers new kinds every 30 seconds.
 	// TestNamespaced covers installing them through the chart.
 	plane, err = controlplane.Start(ctx, controlplane.Options{
-		CRDPaths:    []string{chart + "/crds"},
+		CRDPaths:    []string{root + "/config/crd"},
 		AuditLog:    audit,
 		Controllers: append(controlplane.DefaultControllers(), "clusterrole-aggregation-controller", "resourcequota-controller"),
 	})
