@@ -12,8 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/helm"
 )
 
-// TestHelmUpgrade upgrades from each earlier chart version with --reuse-values, and checks that no CRD is added or
-// removed.
+// TestHelmUpgrade upgrades from each earlier chart version, and checks that no CRD is added or removed.
 func TestHelmUpgrade(t *testing.T) {
 	if os.Getenv("INTEROP") == "" {
 		t.Skip("this needs the Git history: make interop PARTS=gitops")
@@ -35,7 +34,7 @@ func TestHelmUpgrade(t *testing.T) {
 			g.Expect(h.Run(ctx, "install", "terdut-operator", old)).Error().NotTo(HaveOccurred())
 			before := names("crds")
 			g.Expect(names("configmaps")).To(ContainSubstring("control"))
-			g.Expect(h.Run(ctx, "upgrade", "terdut-operator", root+chart, "--reuse-values")).Error().NotTo(HaveOccurred())
+			g.Expect(h.Run(ctx, "upgrade", "terdut-operator", root+chart, "--reset-then-reuse-values")).Error().NotTo(HaveOccurred())
 			g.Expect(names("configmaps")).NotTo(ContainSubstring("control"))
 			g.Expect(names("crds")).To(And(Equal(before), ContainSubstring("terdutservers")))
 			g.Expect(names("deployments")).To(Equal("deployment.apps/terdut-operator\n"))

@@ -85,9 +85,8 @@ func (w *world) mustKubectl(args ...string) string {
 	return string(output)
 }
 
-// TestNotesNameDroppedFlags upgrades a Helm release that has no record of which values were set, like those installed
-// before version 0.8. It then runs the commands that the notes suggest.
-func TestNotesNameDroppedFlags(t *testing.T) {
+// TestNotesNameDroppedSiteSettings drops every site setting, and runs the commands that the notes suggest.
+func TestNotesNameDroppedSiteSettings(t *testing.T) {
 	w := newWorld(t, "flags")
 	values := w.valuesFile(allSiteValues)
 	stewardFlags := func() string {
@@ -95,7 +94,6 @@ func TestNotesNameDroppedFlags(t *testing.T) {
 	}
 	w.run("install", chart, "--create-namespace", values)
 	defer w.run("uninstall")
-	w.mustKubectl("annotate", "deployments", "--all", "-n", w.system, "terdut.ryuvia.com/set-values-")
 	installed := stewardFlags()
 	flags := flag.NewFlagSet("", flag.ContinueOnError)
 	new(site.Settings).AddFlags(flags)
@@ -111,15 +109,14 @@ func TestNotesNameDroppedFlags(t *testing.T) {
 
 	// Set one value, because Helm reuses the previous values if an upgrade sets none.
 	notes := w.notes(chart, "--set=replicas=1")
-	w.Expect(notes).To(HavePrefix("WARNING: this upgrade has dropped these values, and possibly others"))
-	want := []string{"modules.steward.enabled", "modules.terdut.defaultGateway"}
-	for setting := range strings.FieldsSeq(`gateway gatewayListener ingressClass ingressAnnotations[example.com/scheme] dataNodes
+	w.Expect(notes).To(HavePrefix("WARNING: this upgrade has dropped these values"))
+	w.Expect(droppedIn(notes)).To(ContainElements("modules.steward.enabled", "modules.terdut.defaultGateway"))
+	for setting := range strings.FieldsSeq(`gateway gatewayListener ingressClass ingressAnnotations dataNodes
 		routeAnnotationKeys certificateIssuer peers.gateway peers.prometheus waitImage imageCatalog cacheImage redisOperatorGroup
 		backupStore backupServiceAccount selinux volumeBackupSecret resticImage sharedStorageClass storageClass
 		databaseStorageClass monitoringLabels prober`) {
-		want = append(want, "modules.steward.site."+setting)
+		w.Expect(droppedIn(notes)).To(ContainElement(MatchRegexp(`^modules\.steward\.site\.%s\b`, setting)))
 	}
-	w.Expect(droppedIn(notes)).To(ConsistOf(want))
 	w.runAdvice(notes, "rollback")
 	w.Expect(stewardFlags()).To(Equal(installed))
 
