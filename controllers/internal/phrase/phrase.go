@@ -42,15 +42,6 @@ const (
 	CannotBeDowngraded = "cannot be downgraded"
 )
 
-// ProtectionChangedEarly is the format of the warning that a changed filter or annotation of a route applies before the
-// release has finished. Its arguments are the changed protection and the number of the revision.
-//
-// If the route of a suspended Application changes, the plan command counts this warning as new unless it finds the
-// complete text in the stored conditions. If the plugin and the operator used different wordings, --strict=all would
-// then fail. The same applies to any warning that is added to the Warnings of a route.Decision.
-const ProtectionChangedEarly = "the change of %s applies at once, also to the pods before revision %d: " +
-	"if they need the former protection, put it back, and change it after the release"
-
 // DatabaseOutOfMemory begins the warning that a PostgreSQL instance was killed for exceeding its memory limit. While
 // the DatabaseReady condition contains this phrase, the operator keeps reading the database pods even if they are
 // healthy.

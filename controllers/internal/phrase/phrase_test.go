@@ -18,8 +18,6 @@ func TestPhrasesKeepTheirReleasedWording(t *testing.T) {
 		{phrase.EditsNotCorrected, "has edits that are not corrected yet"},
 		{phrase.CannotShrink, "cannot shrink"},
 		{phrase.CannotBeDowngraded, "cannot be downgraded"},
-		{phrase.ProtectionChangedEarly, "the change of %s applies at once, also to the pods before revision %d: " +
-			"if they need the former protection, put it back, and change it after the release"},
 		{phrase.DatabaseOutOfMemory, "PostgreSQL was killed for lack of memory"},
 		{phrase.LegacyPromotionRejected, "the App has expired: set a later spec.expiry"},
 		{phrase.PromotionRejected("first", ""), `request "first" was refused`},

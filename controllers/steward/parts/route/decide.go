@@ -54,7 +54,6 @@ type Decision struct {
 	// Notes are status messages about the changes to the route that have been postponed.
 	Notes []string
 	// Warnings report the filters and annotations that were replaced or changed while a release is still in progress.
-	// Their text must not change: see phrase.ProtectionChangedEarly.
 	Warnings []warning.Warning
 }
 

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -193,7 +192,9 @@ func (d *Decision) explainProtection(wantedRevision int64, awaited *handover) {
 			forHandover, awaited.successor, awaited.prefix, objectStays))
 	}
 	if len(d.Ended) > 0 {
-		d.Warnings = append(d.Warnings, warning.Data(phrase.ProtectionChangedEarly, d.Ended, wantedRevision))
+		d.Warnings = append(d.Warnings, warning.Data(
+			"the change of %s applies at once, also to the pods before revision %d: if they need the former "+
+				"protection, put it back, and change it after the release", d.Ended, wantedRevision))
 	}
 }
 
