@@ -100,8 +100,8 @@ func TestMissingStandbyIsNamed(t *testing.T) {
 	for settings, wayOut := range map[string]string{
 		archive + ", postgresql: {parameters: {max_slot_wal_keep_size: 1GB}}":  "",
 		archive + ", replicationSlots: {highAvailability: {enabled: false}}":   "",
-		archive + ", postgresql: {parameters: {max_slot_wal_keep_size: '-1'}}": "Any change to spec.database",
-		archive:       "Any change to spec.database",
+		archive + ", postgresql: {parameters: {max_slot_wal_keep_size: '-1'}}": "Set the parameter max_slot_wal_keep_size",
+		archive:       "Set the parameter max_slot_wal_keep_size",
 		"plugins: []": "spec.database.backup.enabled",
 	} {
 		f := stewardtest.New(t, "database: {}")
