@@ -60,7 +60,7 @@ func (p *plugin) rollback() *cobra.Command {
 			if err = found.Request(cmd.Context(), c, rollback, timeout); err != nil {
 				return err
 			}
-			p.warn(found.ResolveEdits(cmd.Context(), c)...)
+			p.warn(found.RemainingEdits(cmd.Context(), c)...)
 			result := rollbackResult{Resource: found.Name(), Revision: rollback.To}
 			if err = p.print(result, false, func() { p.write(found.Describe(rollback)) }); err != nil {
 				return err
