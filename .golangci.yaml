@@ -109,7 +109,7 @@ linters:
             - {pkg: github.com/prometheus/prometheus/, desc: only package teamalert parses PromQL}
         # The layers of docs/development/architecture.md. Package application imports all parts, so Go refuses any import of it from below.
         steward-descriptions:
-          files: ["**/controllers/steward/{kinds,site,defaults,spec,cnpg,restic,revision,alerts,teamalert}/*", "!$test"]
+          files: ["**/controllers/steward/{kinds,site,spec,cnpg,restic,revision,alerts,teamalert}/*", "!$test"]
           list-mode: lax
           deny:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention, desc: a description knows no cluster}

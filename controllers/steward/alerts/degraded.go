@@ -64,10 +64,9 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 			"docs/operate/availability.md.",
 	}, {
 		name: "DatabaseDegraded", severity: urgent(app), lasting: "3m", labels: map[string]string{"standbys": "none"},
-		expr:    streaming + " == 0",
-		summary: "database $db has no standby" + missing,
-		description: "Writes are blocked until a standby is available again. If the database still uses the defaults " +
-			"of an operator version before 0.4, writes continue without replication instead. " + seeCause,
+		expr:        streaming + " == 0",
+		summary:     "database $db has no standby" + missing,
+		description: "Writes are blocked until a standby is available again. " + seeCause,
 	}}
 	if !apart {
 		return rules

@@ -54,10 +54,6 @@ type ClusterStatus struct {
 	InstanceNames []string `json:"instanceNames"`
 	// InstancesStatus lists the names of the instances whose pod exists, grouped by state, such as "healthy".
 	InstancesStatus map[string][]string `json:"instancesStatus"`
-	// Topology reports how many different nodes the instances run on.
-	Topology struct {
-		NodesUsed int `json:"nodesUsed"`
-	} `json:"topology"`
 	// Data describes the image and the PostgreSQL major version that last ran on the data directory. It lags behind the
 	// spec during a major upgrade.
 	Data struct {

@@ -197,5 +197,4 @@ spec:
                     image: {type: string}
                     majorVersion: {type: integer}
                 certificates: {type: object, properties: {serverCASecret: {type: string}}}
-                topology: {type: object, properties: {nodesUsed: {type: integer}}}
                 selector: {type: string}

@@ -31,7 +31,7 @@ func recorded(f *stewardtest.Fixture) []revision.Process {
 	for _, p := range spec.Processes(f.App) {
 		switch p.Kind {
 		case kinds.Deployment:
-			template, _ := process.WantedTemplate(f.App, f.Snap, p)
+			template := process.WantedTemplate(f.App, f.Snap, p)
 			strategy := child.DeploymentStrategy(process.SizeInSpec(f.App, f.Snap, p).Recreate)
 			deployment := appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(strategy)
 			content.Processes = append(content.Processes, revision.Process{Name: p.Name, Deployment: deployment})

@@ -66,7 +66,7 @@ func chosenDatabase(app *v1alpha1.Application, snap *live.Snapshot, choice *roll
 	case choice.Held != nil:
 		return ""
 	default:
-		template, _ := process.WantedTemplate(app, snap, workload)
+		template := process.WantedTemplate(app, snap, workload)
 		return spec.DatabaseSecretOf(apply.As[corev1.PodSpec](template.Spec))
 	}
 }

@@ -12,9 +12,7 @@
 //   - A "managed" database is one that the Application's spec requests. A "retained" database has been removed from the
 //     spec, but its Cluster is kept so that no data is lost.
 //
-// Changes must preserve two invariants. First, two databases never write to the same archive, because their WAL files
-// have the same names. Second, upgrading the operator does not restart an existing database, so new defaults that need
-// a restart apply only when the database restarts anyway or the user requests them.
+// Two databases must never write to the same archive, because their WAL files have the same names.
 package database
 
 // +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusters;databases,verbs=get;list;watch;create;patch;delete

@@ -211,7 +211,7 @@ func recordedProcess(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proc
 		return revision.Process{Name: p.Name, CronJob: process.CronJobSpec(app, snap, p)}
 	}
 	size := process.SizeInSpec(app, snap, p)
-	template, _ := process.WantedTemplate(app, snap, p)
+	template := process.WantedTemplate(app, snap, p)
 	return revision.Process{
 		Name: p.Name,
 		Deployment: appsv1ac.DeploymentSpec().

@@ -3,7 +3,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
   labels:
     app.kubernetes.io/managed-by: terdut-operator
@@ -26,7 +26,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
   labels:
     app.kubernetes.io/managed-by: terdut-operator
@@ -49,7 +49,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
   labels:
     app.kubernetes.io/managed-by: terdut-operator

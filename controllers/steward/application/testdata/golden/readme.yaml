@@ -641,10 +641,9 @@ spec:
         team: payments
     - alert: DatabaseDegraded
       annotations:
-        description: Writes are blocked until a standby is available again. If the
-          database still uses the defaults of an operator version before 0.4, writes
-          continue without replication instead. The output of kubectl -n prod describe
-          application.platform.steward.sh shop shows the cause.
+        description: Writes are blocked until a standby is available again. The output
+          of kubectl -n prod describe application.platform.steward.sh shop shows the
+          cause.
         summary: database shop-db has no standby{{ range query `max by (pod) (label_replace(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"},
           "pod", "$1", "persistentvolumeclaim", "(.+)")) unless on (pod) (cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
           == 0 or cnpg_pg_replication_is_wal_receiver_up{namespace="prod",pod=~"shop-db-[0-9]+"}

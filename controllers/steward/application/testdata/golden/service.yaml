@@ -107,7 +107,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
   labels:
     app.kubernetes.io/managed-by: terdut-operator
@@ -300,7 +300,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
     platform.steward.sh/prefixed-repository: "true"
     platform.steward.sh/secret-filled: "true"

@@ -4,7 +4,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    platform.steward.sh/defaults: "2"
+    platform.steward.sh/defaults: "3"
     platform.steward.sh/deletion-policy: Retain
     platform.steward.sh/prefixed-repository: "true"
     platform.steward.sh/restore: staging-old 2026-12-01T10:00:00+01:00
