@@ -49,8 +49,8 @@ const (
 	// AnnotationSecretsHash on the pod template of a TerdutServer is a hash of the Secret values that the pods read.
 	// When one of these values changes, the new hash restarts the pods.
 	AnnotationSecretsHash = Domain + "/secrets-hash"
-	// AnnotationDefaults records which numbered set of operator defaults the pod template of a TerdutServer was
-	// rendered with. Upgrading the operator does not change the number.
+	// AnnotationDefaults has a constant value on the pod template of a TerdutServer. Operator versions up to 0.11 render
+	// a template that lacks it with the defaults of version 0.3.
 	AnnotationDefaults = Domain + "/defaults"
 
 	// LabelCredentials marks the Secrets with API keys that the operator writes into the namespaces of teams. Its value

@@ -8,8 +8,7 @@
 //
 // Changes to this package must preserve two invariants:
 //   - The Deployment uses the Recreate strategy, so every change to the pod template interrupts paging. Nothing is
-//     applied while a required Secret or the database cluster is missing, and a new default must not restart existing
-//     pods (see defaults.go).
+//     applied while a required Secret or the database cluster is missing.
 //   - The HTTPRoute is not created until the server has an administrator, because anyone who can reach an empty server
 //     can become its administrator.
 package server

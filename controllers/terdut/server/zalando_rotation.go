@@ -8,7 +8,9 @@ import (
 	"context"
 	"fmt"
 	"net/url"
+	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -16,6 +18,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -53,8 +56,8 @@ func dsnFollowsSecret(spec *v1alpha1.TerdutServerSpec, inDSN, inSecret string) b
 }
 
 // keepsUserOfDSN reports whether the pods should keep logging in as the user in spec.database.dsn, instead of the user
-// in Zalando's Secret. They change to the user in the Secret only when a rotation first renames that user, so that
-// upgrading the operator does not restart them. After that, they never change back. live may be nil.
+// in Zalando's Secret. They change to the user in the Secret only when a rotation first renames that user, and never
+// change back. live may be nil.
 func keepsUserOfDSN(live *appsv1.Deployment, in *Inputs) bool {
 	if in.Spec.Database.PostgresClusterRef != nil {
 		return false
@@ -143,4 +146,19 @@ func zalandoClusterName(spec *v1alpha1.ServerDatabase) string {
 	}
 	// The cluster name follows the last dot, because the user name may itself contain dots.
 	return userAndCluster[strings.LastIndex(userAndCluster, ".")+1:]
+}
+
+// restartsAnyway reports whether applying the spec starts new pods regardless of the database user. That is the case if
+// the Deployment does not exist or is scaled to zero, if the image changes, or if the value of a Secret changes.
+func restartsAnyway(live *appsv1.Deployment, in *Inputs) bool {
+	if live == nil || ptr.Deref(live.Spec.Replicas, 1) == 0 {
+		return true
+	}
+	template := &live.Spec.Template
+	sameImage := slices.ContainsFunc(template.Spec.Containers, func(c corev1.Container) bool {
+		// Compare only the last path element of the image, because an admission webhook may have changed the registry
+		// or added a digest.
+		return strings.Contains(c.Image, path.Base(image(&in.Spec)))
+	})
+	return !sameImage || template.Annotations[v1alpha1.AnnotationSecretsHash] != in.SecretsHash
 }
