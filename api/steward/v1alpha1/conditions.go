@@ -113,8 +113,8 @@ const (
 	// ReasonDataNotRestored means that the namespace appears to be in the middle of a restore from a backup. The
 	// operator waits, because a new, empty database, queue or volume would take the place of the saved one.
 	ReasonDataNotRestored = "DataNotRestored"
-	// ReasonPeersUnknown means that the NetworkPolicies for spec.network would block a cluster component, such as
-	// Prometheus, because the site settings do not identify its pods.
+	// ReasonPeersUnknown means that a NetworkPolicy would block a cluster component, such as Prometheus, because the
+	// site settings do not identify its pods.
 	ReasonPeersUnknown = "PeersUnknown"
 )
 
