@@ -1,14 +1,11 @@
-// Package phrase defines the parts of the operator's messages that programs recognize. Their wording must not change:
-// conditions that earlier operator versions stored contain these phrases, and released plugins and scripts search for
-// them. The text around a phrase can be reworded freely.
+// Package phrase defines the parts of the operator's messages that programs recognize. Their wording must not change,
+// because stored conditions contain these phrases, and users' copies of the sample release script search for them. The
+// text around a phrase can be reworded freely.
 //
 // One more contract is not a constant of this package: conditiontext.WarningSeparator, which is public API, precedes
 // each warning in the message of a condition.
 //
-// Rewording any other warning has two harmless effects. After the upgrade, the operator records the warning's Event
-// once more. And while the plugin and the operator have different versions, the plan command does not repeat the
-// warning for an Application that already has it. The exit code of plan does not change, because the plugin renders
-// both the stored and the new spec to decide whether a warning is new.
+// If any other warning is reworded, the operator records its Event once more after the upgrade.
 package phrase
 
 import "fmt"
