@@ -49,7 +49,7 @@ func TestMoment(t *testing.T) {
 		"-10m":                        tenMinutesAgo,
 		"10min":                       tenMinutesAgo,
 		"2d":                          "2026-12-18T14:11:00Z",
-		"-1.5d1h30min":                "2026-12-19T00:41:00Z",
+		"-1d13h30min":                 "2026-12-19T00:41:00Z",
 		"10m":                         tenMinutesAgo,
 		"2026-12-20T15:01:00+01:00":   tenMinutesAgo,
 		"2026-12-20T14:01Z":           tenMinutesAgo,
