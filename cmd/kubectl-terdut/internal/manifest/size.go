@@ -1,6 +1,7 @@
 package manifest
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 
@@ -14,26 +15,32 @@ const MaxSize = 32 << 20
 // nodeSize is the number of bytes charged for each value that a YAML alias copies, in addition to the value's text.
 const nodeSize = 100
 
-// maxIndicators limits the estimated number of YAML values in the input. The estimate counts indicator characters, such
-// as ":" and "-". MaxSize alone does not bound memory use, because even a very short value takes several hundred bytes
-// once it is parsed. Typical manifests reach both limits at about the same size.
-const maxIndicators = 2_000_000
+// indicators are the characters that can introduce a value in YAML or JSON.
+const indicators = ",:-?[{"
+
+// maxIndicators limits the number of indicators in the input, and thereby the number of values. MaxSize alone does not
+// bound memory use, because even a very short value takes several hundred bytes once it is parsed. Indicators in
+// strings and comments count too, so the limit leaves room for them: MaxSize bytes of typical manifests contain about 2
+// million.
+const maxIndicators = 3_000_000
 
 var (
-	errTooManyValues  = fmt.Errorf("the input has more than about %d million values: pass fewer or smaller files", maxIndicators/1_000_000)
+	errTooManyValues = fmt.Errorf("the input has more than %d million of the characters %q, which separate YAML "+
+		"values: pass fewer or smaller files", maxIndicators/1_000_000, indicators)
 	errTooLarge       = fmt.Errorf("the input is larger than %d MiB: pass fewer files at a time", MaxSize>>20)
 	errAliasesTooMany = fmt.Errorf("the YAML aliases expand to more than %d MiB: use fewer aliases, or pass fewer "+
 		"files at a time", MaxSize>>20)
 )
 
-// budget tracks how much input has been read. It limits the bytes to MaxSize, and the estimated number of YAML values
-// to maxIndicators.
+// budget tracks how much input has been read. It limits the bytes to MaxSize, and the indicators to maxIndicators.
 type budget struct{ used, indicators int }
 
-// parse parses content into YAML documents. It returns an error if the number of values or the expanded size of the
-// aliases exceeds the budget.
+// parse parses content into YAML documents. It returns an error if the number of indicators or the expanded size of
+// the aliases exceeds the budget.
 func (b *budget) parse(content []byte) ([]document, error) {
-	b.indicators += countValues(content)
+	for _, c := range indicators {
+		b.indicators += bytes.Count(content, []byte{byte(c)})
+	}
 	if b.indicators > maxIndicators {
 		return nil, errTooManyValues
 	}
@@ -41,8 +48,8 @@ func (b *budget) parse(content []byte) ([]document, error) {
 	return documents, b.addAliases(documents)
 }
 
-func (b *budget) add(bytes int) error {
-	if b.used += bytes; b.used > MaxSize {
+func (b *budget) add(size int) error {
+	if b.used += size; b.used > MaxSize {
 		return errTooLarge
 	}
 	return nil
