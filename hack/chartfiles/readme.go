@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
+	"slices"
 	"strings"
 
-	"sigs.k8s.io/yaml"
+	"go.yaml.in/yaml/v3"
 )
 
 // readme returns the chart's README, with the table of values regenerated from the comments in values.yaml.
@@ -28,65 +28,55 @@ func readme(chart string) (string, error) {
 	if !found {
 		return "", errors.New("README.md has no place for the values")
 	}
-	rows, err := table(string(values))
-	return before + begin + rows + end + after, err
+	content, err := table(string(values))
+	return before + begin + content + end + after, err
 }
-
-var keyLine = regexp.MustCompile(`^( *)([A-Za-z]+):(.*)$`)
 
 // table returns a Markdown table with a row for each chart value whose comment begins with "# --". It returns an error
 // if a value has no such comment, unless the value is nested inside a documented value.
 func table(values string) (string, error) {
-	var defaults any
-	if err := yaml.UnmarshalStrict([]byte(values), &defaults); err != nil {
+	var document yaml.Node
+	if err := yaml.Unmarshal([]byte(values), &document); err != nil {
 		return "", err
 	}
-	out := "| Value | Default | |\n|---|---|---|\n"
-	var path, comment []string
-	// documented is the nesting depth of the most recent documented value. It is -1 at the start, and after a parent
-	// key that is neither documented nor inside a documented value.
-	documented := -1
-	for line := range strings.SplitSeq(values, "\n") {
-		if text, ok := strings.CutPrefix(strings.TrimSpace(line), "# "); ok {
-			comment = append(comment, text)
+	out, err := rows(document.Content[0], "")
+	if err != nil {
+		return "", err
+	}
+	return "| Value | Default | |\n|---|---|---|\n" + out, nil
+}
+
+// rows returns the table rows for the chart values in a YAML mapping, whose names begin with prefix.
+func rows(mapping *yaml.Node, prefix string) (out string, err error) {
+	var defaults map[string]any
+	if err = mapping.Decode(&defaults); err != nil {
+		return "", err
+	}
+	for pair := range slices.Chunk(mapping.Content, 2) {
+		key, value := pair[0], pair[1]
+		name := prefix + key.Value
+		if text, ok := strings.CutPrefix(strings.ReplaceAll(key.HeadComment, "\n# ", " "), "# -- "); ok {
+			out += fmt.Sprintf("| `%s` | %s | %s |\n", name, code(defaults[key.Value]), text)
 			continue
 		}
-		text, isDocumented := strings.CutPrefix(strings.Join(comment, " "), "-- ")
-		comment = nil
-		key := keyLine.FindStringSubmatch(line)
-		if key == nil {
-			continue
-		}
-		depth := len(key[1]) / 2
-		path = append(path[:depth], key[2])
-		name := strings.Join(path, ".")
-		isInsideDocumented := documented >= 0 && depth > documented
-		if !isDocumented && isInsideDocumented {
-			continue
-		}
-		switch {
-		case isDocumented:
-			documented = depth
-			out += fmt.Sprintf("| `%s` | %s | %s |\n", name, defaultOf(defaults, path), text)
-		case strings.TrimSpace(key[3]) != "":
+		if value.Kind != yaml.MappingNode || len(value.Content) == 0 {
 			return "", fmt.Errorf("values.yaml does not document %s: add a comment that begins with \"# --\"", name)
-		default:
-			documented = -1
 		}
+		var nested string
+		if nested, err = rows(value, name+"."); err != nil {
+			return "", err
+		}
+		out += nested
 	}
 	return out, nil
 }
 
-// defaultOf returns the default of the chart value at the given path, formatted as Markdown code. It returns "" if the
-// default is null or an empty string.
-func defaultOf(defaults any, path []string) string {
-	for _, key := range path {
-		defaults = defaults.(map[string]any)[key]
-	}
-	if defaults == nil || defaults == "" {
+// code formats the default of a chart value as Markdown code. It returns "" if the default is null or an empty string.
+func code(value any) string {
+	if value == nil || value == "" {
 		return ""
 	}
 	// Marshaling cannot fail, because the value was decoded from YAML.
-	raw, _ := json.Marshal(defaults)
+	raw, _ := json.Marshal(value)
 	return "`" + string(raw) + "`"
 }

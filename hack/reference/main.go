@@ -1,5 +1,5 @@
 // Command reference generates the reference documentation: a page with the fields of each CRD, an index of those pages,
-// and the pages for the plugin's commands and the operator's flags. Run it in the repository root.
+// and the page for the operator's flags. Run it in the repository root.
 //
 //	reference DEFINITIONS_DIRECTORY PAGES_DIRECTORY
 package main
@@ -77,7 +77,7 @@ func run(crdDir, pages string) error {
 	if err = write(pages, "README", notice+index); err != nil {
 		return err
 	}
-	return writeHelpPages(pages)
+	return writeFlagsPage(pages)
 }
 
 func readCRD(file string) (*apiextensionsv1.CustomResourceDefinitionSpec, error) {
