@@ -8,11 +8,11 @@ import (
 	"path"
 	"strings"
 
+	"al.essio.dev/pkg/shellescape"
 	"github.com/spf13/cobra"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/export"
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -45,9 +45,9 @@ func (p *plugin) export() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			checkCommand := "kubectl terdut check-server --url " + terminal.Quote(address)
+			checkCommand := "kubectl terdut check-server --url " + shellescape.Quote(address)
 			if caFile != "" {
-				checkCommand += " --ca-file " + terminal.Quote(caFile)
+				checkCommand += " --ca-file " + shellescape.Quote(caFile)
 			}
 			p.waitFor(address)
 			serverNamespace, serverName := path.Split(server)

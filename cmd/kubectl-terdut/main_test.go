@@ -97,7 +97,7 @@ func TestVersion(t *testing.T) {
 	g := NewWithT(t)
 	c := clustertest.New(t).Put(`{apiVersion: apps/v1, kind: Deployment,
   metadata: {namespace: system, name: a, labels: {app.kubernetes.io/name: alias, terdut.ryuvia.com/module: terdut}},
-  spec: {template: {spec: {containers: [{image: "example.com:5000/operator:v9.1.0@sha256:0"}]}}}, status: {replicas: 2, updatedReplicas: 1}}`)
+  spec: {template: {spec: {containers: [{image: "example.com:5000/operator:v9.1.0@sha256:` + strings.Repeat("0", 64) + `"}]}}}, status: {replicas: 2, updatedReplicas: 1}}`)
 	stdout, _, err := executeIn(t, c, "version")
 	g.Expect(stdout, err).To(Equal(charts.Version() + "\nDeployment system/a: v9.1.0, but old pods are still running\n"))
 	stdout, _, err = executeIn(t, c, "version --client -o json")

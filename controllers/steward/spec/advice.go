@@ -3,8 +3,9 @@ package spec
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
+
+	"al.essio.dev/pkg/shellescape"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
@@ -17,19 +18,13 @@ func Progressing(format string, args ...any) *status.Error {
 	return status.Waiting("", v1alpha1.ReasonProgressing, "waiting for "+format, args...)
 }
 
-// plainWord matches a string that needs no quoting in a shell.
-var plainWord = regexp.MustCompile(`^[\w=:,./-]*$`)
-
 // AnnotateCommand returns the kubectl command that sets an annotation on the Application. The command uses the field
 // manager of the kubectl-terdut plugin, because Flux removes fields that were written by kubectl's default field
 // manager.
 func AnnotateCommand(app *v1alpha1.Application, annotation, value string) string {
 	// The value may contain names from the spec that the CRD does not restrict.
-	if !plainWord.MatchString(value) {
-		value = "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
-	}
 	return fmt.Sprintf("kubectl -n %s annotate --overwrite sapp %s %s=%s --field-manager=terdut-plugin",
-		app.Namespace, app.Name, annotation, value)
+		app.Namespace, app.Name, annotation, shellescape.Quote(value))
 }
 
 // RetryCommand returns the kubectl command with which a user can retry the failed operations of an Application.

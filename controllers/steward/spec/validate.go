@@ -1,11 +1,9 @@
 package spec
 
 import (
-	"cmp"
 	"maps"
 	"path"
 	"slices"
-	"strings"
 
 	imageref "github.com/distribution/reference"
 
@@ -93,9 +91,9 @@ func (p Process) CheckMounts() *status.Error {
 }
 
 // HasMovingTag reports whether an image reference resolves to the tag "latest", either explicitly or because it has no
-// tag, and is not pinned by a digest.
+// tag, and is not pinned by a digest. It returns false for an invalid reference.
 func HasMovingTag(image string) bool {
-	name := image[strings.LastIndex(image, "/")+1:]
-	_, tag, _ := strings.Cut(name, ":")
-	return image != "" && !strings.Contains(name, "@") && cmp.Or(tag, "latest") == "latest"
+	ref, _ := imageref.ParseDockerRef(image)
+	tagged, ok := ref.(imageref.Tagged)
+	return ok && tagged.Tag() == "latest"
 }

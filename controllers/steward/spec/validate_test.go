@@ -87,3 +87,13 @@ func TestConflictsWithinAPod(t *testing.T) {
 	app.Spec.Volume = nil
 	g.Expect(spec.WorkloadOf(app).CheckMounts()).To(BeNil())
 }
+
+func TestHasMovingTag(t *testing.T) {
+	digest := "@sha256:" + strings.Repeat("0", 64)
+	for image, want := range map[string]bool{
+		"shop": true, "shop:latest": true, "example.com:5000/shop": true,
+		"shop:1": false, "shop" + digest: false, "shop:latest" + digest: false, "": false, "Not an image": false,
+	} {
+		NewWithT(t).Expect(spec.HasMovingTag(image)).To(Equal(want), image)
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/agnivade/levenshtein"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
@@ -176,7 +177,7 @@ func nearest(word string, names []string) string {
 	least := 0
 	for _, name := range names {
 		lower := strings.ToLower(name)
-		edits := distance(word, lower)
+		edits := levenshtein.ComputeDistance(word, lower)
 		overlaps := min(len(word), len(lower)) >= 3 && (strings.Contains(word, lower) || strings.Contains(lower, word))
 		if (overlaps || edits <= (len(lower)+1)/3) && (best == "" || edits < least) {
 			best = name
@@ -184,25 +185,4 @@ func nearest(word string, names []string) string {
 		}
 	}
 	return best
-}
-
-// distance returns the Levenshtein distance of two words.
-func distance(a, b string) int {
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range len(b) {
-			replaced := diagonal
-			if a[i] != b[j] {
-				replaced++
-			}
-			diagonal = row[j+1]
-			row[j+1] = min(replaced, row[j]+1, row[j+1]+1)
-		}
-	}
-	return row[len(b)]
 }

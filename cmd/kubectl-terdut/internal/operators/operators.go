@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/distribution/reference"
 	"github.com/spf13/pflag"
 	"golang.org/x/mod/semver"
 	appsv1 "k8s.io/api/apps/v1"
@@ -102,9 +103,9 @@ func (o Operator) Image() string { return o.Spec.Template.Spec.Containers[0].Ima
 // Version returns the operator version. It is the image tag if that is a semantic version, and otherwise the version
 // label that the chart sets. Version returns "" if neither is available.
 func (o Operator) Version() string {
-	name, _, _ := strings.Cut(o.Image(), "@")
-	if tag := name[strings.LastIndex(name, ":")+1:]; semver.IsValid(tag) {
-		return tag
+	ref, _ := reference.Parse(o.Image())
+	if tagged, ok := ref.(reference.Tagged); ok && semver.IsValid(tagged.Tag()) {
+		return tagged.Tag()
 	}
 	return o.Labels["app.kubernetes.io/version"]
 }

@@ -3,17 +3,14 @@ package restore
 import (
 	"errors"
 	"fmt"
-	"regexp"
-	"strconv"
 	"strings"
 	"time"
+
+	"github.com/prometheus/common/model"
 )
 
 const timeAdvice = "specify a duration before now, such as 10m, 36h or 2d, or a timestamp with a time zone, such as " +
 	"2026-12-20T14:01:00Z"
-
-// leadingDays matches a number of days at the beginning of a duration, such as "2d" in "2d12h".
-var leadingDays = regexp.MustCompile(`^\d+(\.\d+)?d`)
 
 // moment is the target time of a point-in-time restore.
 type moment struct {
@@ -29,8 +26,10 @@ func parseMoment(text string, now time.Time) (moment, error) {
 	if text == "" {
 		return moment{}, errors.New("--time is missing: " + timeAdvice)
 	}
-	if ago, err := parseAgo(text); err == nil {
-		return moment{Time: now.Add(-ago).Truncate(time.Second), isRelative: true}, nil
+	// Both -15m and 15min mean the same as 15m.
+	duration := strings.Replace(strings.TrimPrefix(text, "-"), "min", "m", 1)
+	if ago, err := model.ParseDuration(duration); err == nil {
+		return moment{Time: now.Add(-time.Duration(ago)).Truncate(time.Second), isRelative: true}, nil
 	}
 	normalized := strings.Replace(strings.Replace(text, " UTC", "Z", 1), " ", "T", 1)
 	for _, layout := range []string{"2006-01-02T15:04:05", "2006-01-02T15:04"} {
@@ -45,17 +44,6 @@ func parseMoment(text string, now time.Time) (moment, error) {
 		}
 	}
 	return moment{}, fmt.Errorf("--time %q is invalid: %s", text, timeAdvice)
-}
-
-// parseAgo parses a Go duration, and also accepts the units "d" and "min". A leading minus sign is ignored, so both 15m
-// and -15m mean 15 minutes ago.
-func parseAgo(text string) (time.Duration, error) {
-	text = strings.Replace(strings.TrimPrefix(text, "-"), "min", "m", 1)
-	return time.ParseDuration(leadingDays.ReplaceAllStringFunc(text, func(match string) string {
-		// The error can be ignored, because ParseDuration rejects a value that overflows.
-		days, _ := strconv.ParseFloat(strings.TrimSuffix(match, "d"), 64)
-		return strconv.FormatFloat(24*days, 'f', -1, 64) + "h"
-	}))
 }
 
 // String formats the time in UTC, in the format that the --time flag and spec.database.restore.time accept.

@@ -67,6 +67,7 @@ func TestRefusedMomentNamesTheRange(t *testing.T) {
 		"":                        "--time is missing",
 		"2026-12-20 14:01":        "has no time zone",
 		"2026-12-20 14:01:00 CST": "is invalid: specify a duration",
+		"1.5h":                    "is invalid: specify a duration",
 		"999999999d":              "is invalid: specify a duration",
 		"2026-12-20T14:21:00Z":    "2026-12-20T14:21:00Z is in the future",
 		"2026-12-03T09:13:00Z":    "is before the earliest backup",

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/distribution/reference"
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
@@ -23,10 +23,6 @@ const (
 )
 
 var headings = []string{"REVISION", "IMAGE", "CREATED", "MIGRATION", "FIRST SERVED", "STATE"}
-
-// imageParts matches an image reference. The first group captures the repository, and the second captures the tag or
-// digest.
-var imageParts = regexp.MustCompile(`^((?:.*/)?[^:@/]+)[:@]([^/]+)$`)
 
 // Table formats the revision history as a human-readable table for a terminal of the given width. If width is 0, every
 // row is printed on a single line and no value is shortened.
@@ -60,7 +56,7 @@ func narrowTable(rows []Row, now time.Time, width int) string {
 	var cells [][]string
 	for _, row := range rows {
 		if repository != "" {
-			row.Image = imageParts.ReplaceAllString(row.Image, "$2")
+			row.Image = row.Image[len(repository+":"):]
 		}
 		cells = append(cells, row.cells(now))
 	}
@@ -89,11 +85,12 @@ func narrowTable(rows []Row, now time.Time, width int) string {
 // or digest. Otherwise it returns "".
 func sharedRepository(rows []Row) (repository string) {
 	for i := range rows {
-		parts := imageParts.FindStringSubmatch(rows[i].Image)
-		if parts == nil || (i > 0 && parts[1] != repository) {
+		ref, _ := reference.Parse(rows[i].Image)
+		named, ok := ref.(reference.Named)
+		if !ok || reference.IsNameOnly(named) || (i > 0 && named.Name() != repository) {
 			return ""
 		}
-		repository = parts[1]
+		repository = named.Name()
 	}
 	return repository
 }

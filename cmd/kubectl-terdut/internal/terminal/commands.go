@@ -3,15 +3,13 @@ package terminal
 import (
 	"regexp"
 	"strings"
+
+	"al.essio.dev/pkg/shellescape"
 )
 
-var (
-	// suggestion matches the beginning of a kubectl command that accesses a cluster.
-	suggestion = regexp.MustCompile(`\bkubectl (terdut|-n|annotate|apply|create|delete|describe|diff|edit|events|` +
-		`exec|explain|get|label|logs|patch|rollout|scale|taint|top|wait)\b`)
-	// plainWord matches a string that needs no quoting in a shell.
-	plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
-)
+// suggestion matches the beginning of a kubectl command that accesses a cluster.
+var suggestion = regexp.MustCompile(`\bkubectl (terdut|-n|annotate|apply|create|delete|describe|diff|edit|events|` +
+	`exec|explain|get|label|logs|patch|rollout|scale|taint|top|wait)\b`)
 
 // Flags holds the flags with which the user selected a cluster, such as --context. They are added to each command that
 // the plugin suggests, so that the command targets the same cluster.
@@ -22,15 +20,7 @@ func (f Flags) With(name, value string) Flags {
 	if value == "" {
 		return f
 	}
-	return append(f, "--"+name+"="+Quote(value))
-}
-
-// Quote returns a value in the form in which a shell reads it as one word.
-func Quote(value string) string {
-	if plainWord.MatchString(value) {
-		return value
-	}
-	return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
+	return append(f, "--"+name+"="+shellescape.Quote(value))
 }
 
 // AddTo inserts the flags into each kubectl command in a message.

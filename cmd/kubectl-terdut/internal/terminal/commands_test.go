@@ -19,7 +19,7 @@ func TestFlagsAreAddedToCommands(t *testing.T) {
 		g.Expect(flags.AddTo(message)).To(Equal(want))
 		g.Expect(Flags{}.AddTo(message)).To(Equal(message))
 	}
-	g.Expect(Flags{}.With("context", "bob's $1").AddTo("kubectl get a")).To(Equal(`kubectl --context='bob'\''s $1' get a`))
+	g.Expect(Flags{}.With("context", "bob's $1").AddTo("kubectl get a")).To(Equal(`kubectl --context='bob'"'"'s $1' get a`))
 
 	var out strings.Builder
 	output := New(&out).WithFlags(flags)
