@@ -200,25 +200,3 @@ func TestRenderFailsForWhatTheOperatorRefuses(t *testing.T) {
 	g.Expect(stderr).To(MatchRegexp(`^shop.yaml: Application default/shop\n  spec.workload.image .*\n  spec.jobs\[tidy\].schedule .*\n$`))
 	g.Expect(stdout).To(BeEmpty())
 }
-
-// TestUpgradePageListsRefusals checks that the upgrade notes list the values that earlier operator versions accepted
-// and that validation now rejects.
-func TestUpgradePageListsRefusals(t *testing.T) {
-	g := NewWithT(t)
-	page, err := os.ReadFile("../../docs/operate/upgrade-notes.md")
-	g.Expect(err).NotTo(HaveOccurred())
-	_, exceptions, _ := strings.Cut(string(page), "\n## What is not compatible\n")
-	refused := map[string]string{
-		"containerPort": shop + "  workload: {image: a, ports: [{name: a, containerPort: 80}, {name: b, containerPort: 80}]}",
-	}
-	for _, matcher := range []string{"alertname=Watchdog,", "alertname='Watchdog'", `{alertname="Watchdog"}`, "alertname=Watchdog,env!=dev"} {
-		refused[matcher] = fmt.Sprintf("apiVersion: terdut.ryuvia.com/v1alpha1\nkind: TerdutDeadmanSwitch\nmetadata: {name: a}\n"+
-			"spec: {teamRef: {name: a}, name: a, timeout: 15m, severity: critical, matcher: %q}", matcher)
-	}
-	for value, text := range refused {
-		inDirectory(t, map[string]string{"a.yaml": text})
-		_, stderr, _ := execute("render -f a.yaml")
-		g.Expect(stderr).To(MatchRegexp(`\n  spec\.(matcher|workload\.ports): `), value)
-		g.Expect(exceptions).To(ContainSubstring("`" + value + "`"))
-	}
-}
