@@ -111,6 +111,9 @@ func (u upgrade) reconcileHeld(held objects) {
 // failedMigrationCanBeRetried requests a retry of each failed migration and makes it succeed. All processes must then
 // switch to the new image.
 func (u upgrade) failedMigrationCanBeRetried() {
+	// A migration waits briefly after a change of its database. The API server has dated the upgrade's change in real
+	// time, so the operator's clock must catch up.
+	u.clockOffset.Store(max(0, u.clockOffset.Load()))
 	for key, app := range u.heldApplications() {
 		jobKey := fmt.Sprintf("/registry/jobs/%s/%s", app.GetNamespace(), steward.MigrationName(app.GetName()))
 		failed := u.stored.Cluster[jobKey].GetUID()
@@ -143,11 +146,11 @@ func (u upgrade) completeJob(name client.ObjectKey) {
 	u.Expect(u.Admin.Status().Patch(u.t.Context(), job, running)).To(Succeed())
 }
 
-// usedRestoreIsSpent deletes a database that the earlier operator version restored from a backup. The spec still
+// usedRestoreIsSpent deletes a retained database that the earlier operator version restored from a backup. The spec still
 // contains that restore, but the operator must not repeat it, because that would revert the data to the old backup.
 func (u upgrade) usedRestoreIsSpent() {
 	restored := u.stored.Cluster.ofKind("Application").where(func(o *unstructured.Unstructured) bool {
-		return field(o, "spec", "database", "restore") != nil
+		return field(o, "spec", "database", "restore") != nil && field(o, "status", "protected") != nil
 	})
 	u.Expect(len(restored) > 0).To(Equal(u.hasServices()), "the fixture has a restored database")
 	for key, app := range restored {
@@ -170,7 +173,8 @@ func (u upgrade) applicationSecrets() objects {
 	secrets := objects{}
 	for _, o := range u.stored.Cluster.ofKind("Application") {
 		app := u.application(o)
-		if app.Spec.Workload == nil {
+		// A sandbox's Secrets are deleted with its namespace.
+		if app.Spec.Workload == nil || strings.HasPrefix(app.Namespace, "tend-app-") {
 			continue
 		}
 		names := []string{app.Name}

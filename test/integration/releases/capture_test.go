@@ -22,8 +22,8 @@ import (
 
 // capture runs a fixture's scenario with the binary of an earlier operator version, and saves the resulting state as
 // the fixture.
-func capture(ctx context.Context, name, release, from string) (err error) {
-	definitions, err := readDefinitions(release)
+func capture(ctx context.Context, name, tree, from string) (err error) {
+	definitions, err := readDefinitions(tree)
 	if err != nil {
 		return err
 	}
@@ -35,7 +35,7 @@ func capture(ctx context.Context, name, release, from string) (err error) {
 	if err = w.applyDefinitions(ctx, definitions); err != nil {
 		return err
 	}
-	if err = w.play(ctx, name, filepath.Join(release, "bin", "terdut-operator")); err != nil {
+	if err = w.play(ctx, name, filepath.Join(tree, "bin", "terdut-operator")); err != nil {
 		return err
 	}
 	f, err := w.dump(ctx)

@@ -69,6 +69,12 @@ func readFixture(name string) (*fixture, error) {
 // "0.1-0.2".
 func lastRelease(name string) string { return name[strings.LastIndex(name, "-")+1:] }
 
+// firstRelease returns the operator version that created a fixture's objects, such as "0.1" for "0.1-0.2".
+func firstRelease(name string) string {
+	first, _, _ := strings.Cut(name, "-")
+	return first
+}
+
 func (f *fixture) write(name string) error {
 	content, err := json.Marshal(f)
 	if err != nil {

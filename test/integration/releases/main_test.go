@@ -20,9 +20,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
+var release = flag.String("release", "", "the source tree of a release, with its binary in bin/terdut-operator")
+
 func TestMain(m *testing.M) {
 	name := flag.String("capture", "", "capture this folder of testdata, and run no tests")
-	release := flag.String("release", "", "with -capture: the source tree of the release, with its binary in bin/terdut-operator")
 	from := flag.String("from", "", "with -capture: the fixture to begin with, in place of an empty cluster")
 	showLog := flag.Bool("operator-log", false, "print the log of today's operator")
 	patience := flag.Duration("patience", 90*time.Second, "how long each step may take")

@@ -3,15 +3,12 @@
 package releases_test
 
 import (
+	"fmt"
 	"slices"
-	"strings"
 
 	. "github.com/onsi/gomega"
-	eventsv1 "k8s.io/api/events/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
+	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
-	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // blocksDrains is the etcd key of a PodDisruptionBudget in the 0.3 fixture. It belongs to a worker with a volume, and
@@ -27,39 +24,38 @@ func (u upgrade) blockingBudgetsAreRemoved() {
 	})
 }
 
-// databasesCanBeMadeSafe checks that Applications whose database has standbys warn about the risk of losing commits,
-// and that the suggested annotation fixes it. Databases created since version 0.4 already have the safe defaults.
-func (u upgrade) databasesCanBeMadeSafe() {
-	const risk = "can lose acknowledged commits"
-	withStandbys := u.stored.Cluster.ofKind("Application").where(func(o *unstructured.Unstructured) bool {
-		effective := u.application(o).Status.Effective
-		return effective != nil && effective.DatabaseInstances > 1
+// standbysAreRequired checks that no database with standbys acknowledges a commit that only its primary has.
+func (u upgrade) standbysAreRequired() {
+	withStandbys := u.current().Cluster.ofKind("Cluster").where(func(o *unstructured.Unstructured) bool {
+		return field(o, "spec", "instances") != int64(1)
 	})
-	if u.hasServices() {
-		u.Expect(withStandbys).NotTo(BeEmpty())
+	u.Expect(withStandbys).NotTo(BeEmpty())
+	for key, cluster := range withStandbys {
+		u.Expect(field(cluster, "spec", "postgresql", "synchronous")).To(
+			And(HaveKeyWithValue("dataDurability", "required"), HaveKeyWithValue("failoverQuorum", true)), key)
 	}
-	warns := func(app *unstructured.Unstructured) bool {
-		ready := meta.FindStatusCondition(u.application(app).Status.Conditions, steward.ConditionDatabaseReady)
-		return strings.Contains(ready.Message, risk)
-	}
-	events := &eventsv1.EventList{}
-	u.Expect(u.Admin.List(u.t.Context(), events)).To(Succeed())
-	for key, app := range withStandbys {
-		if u.isAtLeast("0.4") {
-			u.Expect(warns(u.current().Cluster[key])).To(BeFalse(), key)
-			continue
-		}
-		u.Expect(warns(u.current().Cluster[key])).To(BeTrue(), key)
-		u.Expect(slices.ContainsFunc(events.Items, func(e eventsv1.Event) bool {
-			return e.Regarding.UID == app.GetUID() && strings.Contains(e.Note, risk)
-		})).To(BeTrue(), "%s has an Event", key)
+}
 
-		u.annotate(app, "take-defaults", "0.4")
-		u.eventually(func(now *fixture, problem report) {
-			cluster := now.Cluster["/registry/postgresql.cnpg.io/clusters/"+app.GetNamespace()+"/"+steward.DatabaseName(app.GetName())]
-			if field(cluster, "spec", "smartShutdownTimeout") == nil || warns(now.Cluster[key]) {
-				problem("%s has the old defaults", key)
-			}
+// cachePoliciesAreClosed checks that the policy of a highly available cache admits the Redis operator only from its own
+// namespace. Version 0.3 admitted the operator's label from every namespace.
+func (u upgrade) cachePoliciesAreClosed() {
+	const key = "/registry/networkpolicies/payments/shop-cache"
+	u.Expect(admitsEveryNamespace(u.policy(u.stored.Cluster[key]))).To(Equal(!u.isAtLeast("0.4")))
+	policy := u.current().Cluster[key]
+	u.Expect(admitsEveryNamespace(u.policy(policy))).To(BeFalse())
+	u.Expect(fmt.Sprint(field(policy, "spec"))).To(ContainSubstring("app:peer"))
+}
+
+func (u upgrade) policy(o *unstructured.Unstructured) *networkingv1.NetworkPolicy {
+	policy := &networkingv1.NetworkPolicy{}
+	u.Expect(convert(o, policy)).To(Succeed())
+	return policy
+}
+
+func admitsEveryNamespace(policy *networkingv1.NetworkPolicy) bool {
+	return slices.ContainsFunc(policy.Spec.Ingress, func(rule networkingv1.NetworkPolicyIngressRule) bool {
+		return slices.ContainsFunc(rule.From, func(peer networkingv1.NetworkPolicyPeer) bool {
+			return peer.NamespaceSelector != nil && peer.NamespaceSelector.Size() == 0
 		})
-	}
+	})
 }

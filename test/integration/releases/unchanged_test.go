@@ -8,15 +8,12 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/google/go-cmp/cmp"
 	. "github.com/onsi/gomega"
-	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	networkingv1 "k8s.io/api/networking/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -63,6 +60,21 @@ func (u upgrade) definitionsKeepFields() {
 			}
 		}
 	})
+}
+
+// resourcesCanBeRestored creates each resource again in a dry run. The API server validates a new object before it
+// finds that the name is taken. The changelog gives the edit for the one resource that is rejected.
+func (u upgrade) resourcesCanBeRestored() {
+	for key, stored := range u.stored.Cluster.ofKind(append([]string{"AppClass"}, ourKinds...)...) {
+		saved := stored.DeepCopy()
+		saved.SetResourceVersion("")
+		want := metav1.StatusReasonAlreadyExists
+		if lostDatabase(stored) {
+			want = metav1.StatusReasonInvalid
+		}
+		err := u.Admin.Create(u.t.Context(), saved, client.DryRunAll)
+		u.Expect(apierrors.ReasonForError(err)).To(Equal(want), "%s: %v", key, err)
+	}
 }
 
 func (u upgrade) pendingDeletionsEnd() {
@@ -188,15 +200,12 @@ func (u upgrade) clusterIsUnchanged() {
 	}
 }
 
-// change describes the changes to an object that an upgrade is not allowed to make. It returns "" if there are none.
+// change describes the changes to an object that no upgrade is allowed to make. It returns "" if there are none.
+// onlyListedChangesHappen checks the other fields of pod templates and data objects.
 func (u upgrade) change(before, after *unstructured.Unstructured) string {
 	switch before.GetKind() {
 	case "Deployment":
-		if u.name == "0.1" {
-			// Pod templates from version 0.1 change once. noPodRestarts checks them.
-			return difference(before, after, "spec.replicas")
-		}
-		return difference(before, after, "spec.replicas", "spec.selector", "spec.template")
+		return difference(before, after, "spec.replicas", "spec.selector")
 	case "CronJob":
 		// Apart from its image, the template may change, because that does not interrupt a running Job.
 		return difference(before, after, "spec.schedule", "spec.timeZone", "spec.suspend") + cmp.Diff(u.image(before), u.image(after))
@@ -208,7 +217,7 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		// matcher.
 		before = before.DeepCopy()
 		u.Expect(unstructured.SetNestedField(before.Object, "1h", "spec", "route", "repeatInterval")).To(Succeed())
-		if u.isAtLeast("0.4") {
+		if u.name != "0.2" && u.name != "0.3" {
 			return difference(before, after, "spec")
 		}
 		matchers, _ := field(before, "spec", "route", "matchers").([]any)
@@ -220,6 +229,10 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 	case "Ingress":
 		return difference(before, after, "spec", "metadata.annotations")
 	case "NetworkPolicy":
+		if admitsEveryNamespace(u.policy(before)) {
+			// cachePoliciesAreClosed checks the policy that replaces this one.
+			return ""
+		}
 		before = u.admittingCommands(before)
 	case "AppProject":
 		if u.name == "0.2" {
@@ -231,8 +244,11 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		}
 		return difference(before, after, "spec")
 	case "Cluster", "RabbitmqCluster", "RedisFailover":
-		// Comparing the generation also detects a change that was reverted.
-		return difference(before, after, "spec", "metadata.generation")
+		return difference(before, after, identityOfData...)
+	}
+	if u.keptAnEdit(before.GetName()) && before.GetKind() == "Application" {
+		before = before.DeepCopy()
+		u.Expect(unstructured.SetNestedField(before.Object, "registry.example.com/forced:1", "status", "revision", "image")).To(Succeed())
 	}
 	var paths []string
 	for _, path := range keptFields {
@@ -254,8 +270,7 @@ func (u upgrade) admittingCommands(stored *unstructured.Unstructured) *unstructu
 	if !isOfCache {
 		return stored
 	}
-	var policy networkingv1.NetworkPolicy
-	u.Expect(convert(stored, &policy)).To(Succeed())
+	policy := u.policy(stored)
 	own := metav1.LabelSelectorRequirement{Key: steward.LabelProcessOf, Operator: metav1.LabelSelectorOpIn, Values: []string{app}}
 	selector := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{own}}
 	processes := networkingv1.NetworkPolicyPeer{PodSelector: selector}
@@ -264,7 +279,7 @@ func (u upgrade) admittingCommands(stored *unstructured.Unstructured) *unstructu
 		*from = slices.Insert(*from, 1, processes)
 	}
 	admitting := &unstructured.Unstructured{}
-	u.Expect(convert(&policy, admitting)).To(Succeed())
+	u.Expect(convert(policy, admitting)).To(Succeed())
 	return admitting
 }
 
@@ -272,6 +287,10 @@ var (
 	// keptFields lists the fields that must not change, for kinds that have no special case in the change method.
 	keptFields = []string{"spec", "data", "status.teamID", "status.switchID", "status.integrationID", "status.webhookURLSecretRef",
 		"status.promotion"}
+	// identityOfData lists the fields that determine the data, backups and program of a database, queue or cache.
+	identityOfData = []string{"spec.bootstrap", "spec.externalClusters", "spec.plugins", "spec.storage", "spec.instances",
+		"spec.imageName", "spec.imageCatalogRef", "spec.image", "spec.persistence", "spec.replicas", "spec.redis.image",
+		"spec.redis.storage"}
 	// recordsOfData lists the Application status fields that record which data must be protected and which can be
 	// restored. Version 0.2 had none of them.
 	recordsOfData = []string{"database", "protected", "volume", "backup", "drill", "revision"}
@@ -308,60 +327,8 @@ func (u upgrade) serversAreUnchanged() {
 	}
 }
 
-// rollouts records every pod template seen for each Deployment, keyed by namespace/name.
-type rollouts struct {
-	sync.Mutex
-	templates map[string][]corev1.PodTemplateSpec
-}
-
-func (r *rollouts) add(d *appsv1.Deployment) {
-	r.Lock()
-	defer r.Unlock()
-	name := d.Namespace + "/" + d.Name
-	if seen := r.templates[name]; len(seen) == 0 || !equality.Semantic.DeepEqual(seen[len(seen)-1], d.Spec.Template) {
-		r.templates[name] = append(seen, d.Spec.Template)
-	}
-}
-
-// watchRollouts records pod templates until the test ends, so that a temporary change is detected even if it is
-// reverted.
-func (u upgrade) watchRollouts() *rollouts {
-	c, err := client.NewWithWatch(u.Plane.Config, client.Options{})
-	u.Expect(err).NotTo(HaveOccurred())
-	watch, err := c.Watch(u.t.Context(), &appsv1.DeploymentList{}, &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}})
-	u.Expect(err).NotTo(HaveOccurred())
-	r := &rollouts{templates: map[string][]corev1.PodTemplateSpec{}}
-	go func() {
-		for event := range watch.ResultChan() {
-			if d, ok := event.Object.(*appsv1.Deployment); ok {
-				r.add(d)
-			}
-		}
-	}()
-	return r
-}
-
-// noPodRestarts checks that no pod template changed. As an exception, a server deployed by version 0.1 may restart
-// once, if its image, environment and mounts stay the same.
-func (u upgrade) noPodRestarts() {
-	u.rollouts.Lock()
-	defer u.rollouts.Unlock()
-	u.Expect(u.rollouts.templates).To(HaveLen(len(u.stored.Cluster.ofKind("Deployment"))))
-	for name, templates := range u.rollouts.templates {
-		switch restarts := len(templates) - 1; {
-		case restarts == 1 && u.name == "0.1":
-			before, after := templates[0].Spec, templates[1].Spec
-			u.Expect(after.Containers[0].Image).To(Equal(before.Containers[0].Image), name)
-			u.Expect(after.Containers[0].Env).To(ConsistOf(before.Containers[0].Env), name)
-			u.Expect(after.Containers[0].VolumeMounts).To(ConsistOf(before.Containers[0].VolumeMounts), name)
-		case restarts > 0:
-			u.t.Errorf("the pods of %s restart %d times, last for:\n%s", name, restarts, cmp.Diff(templates[restarts-1], templates[restarts]))
-		}
-	}
-}
-
-// noDriftIsReported checks that the upgrade causes no drift Events. The exception is the database that was repaired
-// manually, where the drift is real.
+// noDriftIsReported checks that the upgrade causes no drift Events. The exceptions are the database that was repaired
+// manually and the edit that version 0.7 kept, where the drift is real.
 func (u upgrade) noDriftIsReported() {
 	events := &eventsv1.EventList{}
 	u.Expect(u.Admin.List(u.t.Context(), events)).To(Succeed())
@@ -370,7 +337,7 @@ func (u upgrade) noDriftIsReported() {
 	for _, e := range events.Items {
 		drift := strings.Contains(e.Reason, "Drift") || e.Reason == v1alpha1.EventFieldConflict
 		repair := e.Regarding.Name == "repaired" && e.Reason == "InfrastructureDriftDetected"
-		if drift && !repair {
+		if drift && !repair && !u.keptAnEdit(e.Regarding.Name) {
 			u.t.Errorf("%s %s: %s: %s", e.Regarding.Kind, e.Regarding.Name, e.Reason, e.Note)
 		}
 	}

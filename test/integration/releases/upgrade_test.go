@@ -3,6 +3,7 @@
 package releases_test
 
 import (
+	"flag"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -36,6 +37,7 @@ var steps = []struct {
 	run   func(upgrade)
 }{
 	{"definitions keep all stored fields", "0.1", upgrade.definitionsKeepFields},
+	{"every resource can be restored from a backup", "0.1", upgrade.resourcesCanBeRestored},
 	{"statuses with warnings are marked as unsaved", "0.9", upgrade.removePhases},
 	{"the operator starts", "0.1", upgrade.startOperator},
 	{"deletions that had begun end", "0.1", upgrade.pendingDeletionsEnd},
@@ -43,18 +45,19 @@ var steps = []struct {
 	{"everything is reconciled", "0.1", upgrade.reconcileAll},
 	{"Secrets are taken over", "0.1", upgrade.secretsAreApplied},
 	{"obsolete Secrets are removed", "0.1", upgrade.obsoleteSecretsAreRemoved},
-	{"everything is reconciled with what today's operator has stored", "0.1", upgrade.reconcileAll},
+	{"a second reconcile changes nothing", "0.1", upgrade.secondReconcileChangesNothing},
 	{"a switch with needless quotes is replaced once", "0.6", upgrade.quotedMatcherIsReplaced},
 	{"budgets that block drains are removed", "0.1", upgrade.blockingBudgetsAreRemoved},
-	{"nothing changes in the cluster", "0.1", upgrade.clusterIsUnchanged},
+	{"the stored objects are kept", "0.1", upgrade.clusterIsUnchanged},
 	{"nothing changes on the servers", "0.1", upgrade.serversAreUnchanged},
-	{"no pod restarts", "0.1", upgrade.noPodRestarts},
+	{"only the listed templates and data objects change, once", "0.1", upgrade.onlyListedChangesHappen},
+	{"databases with standbys lose no commit", "0.3", upgrade.standbysAreRequired},
+	{"no cache admits every namespace", "0.3", upgrade.cachePoliciesAreClosed},
 	{"no drift is reported", "0.1", upgrade.noDriftIsReported},
 	{"no warning is repeated as an Event", "0.5", upgrade.noWarningIsRepeated},
 	{"each reworded hint causes at most one Event", "0.9", upgrade.rewordedHintsAreReportedOnce},
 	{"revisions are kept", "0.4", upgrade.revisionsAreKept},
-	{"no unedited process counts as edited", "0.1", upgrade.noEditIsInvented},
-	{"edits with kubectl are named, until a rollback corrects them", "0.7", upgrade.editsAreNamed},
+	{"edits with kubectl are named or reverted", "0.7", upgrade.editsAreNamedOrReverted},
 	{"migrations that have ended keep their results", "0.8", upgrade.migrationsKeepTheirResults},
 	{"moved backups and a restored copy keep their folders", "0.8", upgrade.foldersAreKept},
 	{"an interrupted migration still has an unknown result", "0.9", upgrade.interruptedMigrationStaysUnknown},
@@ -78,7 +81,6 @@ var steps = []struct {
 	{"deleting a refused rule leaves the policy", "0.7", upgrade.refusedRuleLeavesThePolicy},
 	{"a failed migration can be tried again", "0.1", upgrade.failedMigrationCanBeRetried},
 	{"a used restore is not used again", "0.1", upgrade.usedRestoreIsSpent},
-	{"databases can be made safe", "0.1", upgrade.databasesCanBeMadeSafe},
 	{"a promotion that was rejected as expired needs a new request", "0.9", upgrade.expiredPromotionStaysRejected},
 	{"everything can be deleted", "0.1", upgrade.everythingCanBeDeleted},
 }
@@ -147,36 +149,50 @@ func load(t *testing.T, name string) upgrade {
 	return u
 }
 
-// startOperator starts each module with its own role.
-func (u upgrade) startOperator() {
+// siteFlags returns the site settings of the fixture's scenario script, and those that the upgrade steps ask for.
+func (u upgrade) siteFlags() []string {
+	flags := []string{"--steward-backup-store=backups", "--steward-peer=cacheOperator:platform:app=peer"}
+	if !u.isAtLeast("0.4") {
+		return flags
+	}
+	for _, role := range []string{"gateway", "prometheus", "databaseOperator", "queueOperator"} {
+		flags = append(flags, "--steward-peer="+role+":platform:app=peer")
+	}
+	return append(flags, "--steward-volume-backup-secret=restic", "--steward-route-annotation-keys=login",
+		"--steward-wait-image=registry.example.com/terdut-operator:"+charts.Version())
+}
+
+func (u upgrade) startOperator() { u.startModules() }
+
+// startModules starts each module with its own role, and returns the functions that stop them.
+func (u upgrade) startModules() (stops []func() error) {
 	options := controllers.Options{
 		Transport: u.world,
 		Now:       func() time.Time { return time.Now().Add(time.Duration(u.clockOffset.Load())) },
 	}
-	options.Site.BackupStore = "backups"
-	// Use the same site settings as the fixture's scenario script.
-	if u.isAtLeast("0.4") {
-		options.Site.VolumeBackupSecret = "restic"
-		options.Site.RouteAnnotationKeys = []string{"login"}
-		options.Site.WaitImage = "registry.example.com/terdut-operator:" + charts.Version()
-		for _, role := range []string{"gateway", "prometheus", "databaseOperator", "cacheOperator", "queueOperator"} {
-			u.Expect(options.Site.Peers.Set(role + ":platform:app=peer")).To(Succeed())
-		}
+	flags := flag.NewFlagSet("", flag.ContinueOnError)
+	options.Site.AddFlags(flags)
+	u.Expect(flags.Parse(u.siteFlags())).To(Succeed())
+	start := func() {
+		stop, err := u.StartOperator(options)
+		u.Expect(err).NotTo(HaveOccurred())
+		stops = append(stops, stop)
 	}
-	u.Expect(u.StartOperator(options)).Error().NotTo(HaveOccurred())
+	start()
 	u.Expect(client.IgnoreAlreadyExists(u.Admin.Create(u.t.Context(), testenv.NewOwnerRole()))).To(Succeed())
 	for module, kind := range map[string]string{"steward": "Application", "tend": "App"} {
 		if len(u.stored.Cluster.ofKind(kind)) > 0 {
 			options.Modules = []string{module}
 			u.Expect(u.Grant(u.t.Context(), "config", "rbac", module, "role.yaml")).To(Succeed())
-			u.Expect(u.StartOperator(options)).Error().NotTo(HaveOccurred())
+			start()
 		}
 	}
+	return stops
 }
 
-// isAtLeast reports whether the fixture was written by the given operator version or a later one.
+// isAtLeast reports whether the fixture's objects were created by the given operator version or a later one.
 func (u upgrade) isAtLeast(release string) bool {
-	return version.MustParseGeneric(lastRelease(u.name)).AtLeast(version.MustParseGeneric(release))
+	return version.MustParseGeneric(firstRelease(u.name)).AtLeast(version.MustParseGeneric(release))
 }
 
 // current returns the current state of the cluster and the servers.

@@ -40,6 +40,7 @@ func (u upgrade) serverEnv(cluster objects, name string) []corev1.EnvVar {
 func (u upgrade) zalandoDatabaseIsKept() {
 	const key, token = servers + "database", "after-a-second-database"
 	cluster := u.stored.Cluster["/registry/acid.zalan.do/postgresqls/"+serverNamespace+"/postgres"]
+	before := u.serverEnv(u.current().Cluster, "database")
 	u.patch(cluster, `{"spec": {"databases": {"grafana": "grafana"}}}`)
 	u.annotate(u.stored.Cluster[key], "reconcile", token)
 	u.eventually(func(now *fixture, problem report) {
@@ -47,7 +48,7 @@ func (u upgrade) zalandoDatabaseIsKept() {
 			problem("%s is not reconciled and Ready: %s", key, readyMessage(server))
 		}
 	})
-	u.Expect(u.serverEnv(u.current().Cluster, "database")).To(Equal(u.serverEnv(u.stored.Cluster, "database")))
+	u.Expect(u.serverEnv(u.current().Cluster, "database")).To(Equal(before))
 }
 
 // dsnFollowsARenamedUser simulates a Zalando credential rotation that changes the user name. A server whose DSN

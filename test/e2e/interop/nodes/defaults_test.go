@@ -4,20 +4,20 @@ package nodes
 
 import (
 	"context"
+	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 )
 
-// describeNewDefaults follows the upgrade guide for a database created by operator version 0.3, while clients write to
-// it.
+// describeNewDefaults lets the operator reconcile a database that operator version 0.3 created, while clients write to
+// it. The writers first use it through secretRef, so that they run before the operator sees the Cluster.
 func describeNewDefaults(logs *writerLogs) {
 	Context("with a database of 0.3", func() {
 		const namespace = string(upgraded)
@@ -26,43 +26,41 @@ func describeNewDefaults(logs *writerLogs) {
 				"jsonpath={..dataDurability},{..failoverQuorum},{..podAntiAffinityType},{..smartShutdownTimeout},{..localeCType}")
 		}
 
-		It("restarts nothing, and warns", func(ctx SpecContext) {
+		applyCluster := func(ctx context.Context, replacements ...string) {
+			file := filepath.Join(GinkgoT().TempDir(), "cluster.yaml")
+			Expect(os.WriteFile(file, []byte(cluster.Read(testdata+"cluster-0.3.yaml", replacements...)), 0o600)).To(Succeed())
+			cluster.Kubectl(ctx, "apply --server-side --field-manager=terdut-operator -n", namespace, "-f", file)
+		}
+		manifest := upgraded.manifest() + cluster.Read(testdata+"workload.yaml")
+
+		It("serves writes with its old settings", func(ctx SpecContext) {
 			cluster.Kubectl(ctx, "create namespace", namespace)
-			cluster.Kubectl(ctx, "apply --server-side --field-manager=terdut-operator -n", namespace,
-				"-f", filepath.Join(cluster.Root, testdata, "cluster-0.3.yaml"))
+			applyCluster(ctx, "terdut.ryuvia.com/owner: Application/upgraded", "")
 			Eventually(ctx, upgraded.database).Should(And(HaveField("ReadyInstances", 3), HaveField("Phase", "Cluster in healthy state")))
 			Expect(upgraded.sql(ctx, "SET ROLE app; CREATE TABLE writes (id text PRIMARY KEY)")).To(BeEmpty())
-			before := upgraded.instanceUIDs(ctx)
-			stored := settings(ctx)
-			Expect(stored).To(MatchRegexp(`^preferred,false,preferred,(180|0),C$`), "CloudNativePG 1.30 defaults to 180, and 1.31 to 0")
 
-			cluster.Apply(ctx, namespace, upgraded.manifest()+cluster.Read(testdata+"workload.yaml"))
+			cluster.Apply(ctx, namespace, strings.Replace(manifest, "database: {}", "database: {secretRef: {name: upgraded-db-app}}", 1))
 			Eventually(ctx, func(g Gomega) {
-				upgraded.expectHealthy(ctx, g)
 				g.Expect(logs.attempts(upgraded, time.Time{}).acknowledged()).NotTo(BeEmpty())
+				upgraded.expectReady(ctx, g)
 			}).Should(Succeed())
-			Expect(upgraded.conditions(ctx)).To(haveCondition(steward.ConditionDatabaseReady, metav1.ConditionTrue,
-				"can lose acknowledged commits"))
-			Expect(settings(ctx)).To(Equal(stored))
-			Expect(upgraded.instanceUIDs(ctx)).To(Equal(before))
+			Expect(settings(ctx)).To(MatchRegexp(`^preferred,false,preferred,(180|0),C$`), "CloudNativePG 1.30 defaults to 180, and 1.31 to 0")
 		})
 
-		It("takes today's defaults on request, and loses no row", func(ctx SpecContext) {
-			Expect(nodesOf(upgraded.instances(ctx))).To(ConsistOf(allNodes))
+		It("gets today's defaults, and loses no row", func(ctx SpecContext) {
+			before := upgraded.instanceUIDs(ctx)
 			since := time.Now()
-			cluster.Kubectl(ctx, "annotate --overwrite sapp -n", namespace, namespace, steward.AnnotationTakeDefaults+"=0.4")
+			applyCluster(ctx)
+			cluster.Apply(ctx, namespace, manifest)
 			Eventually(ctx, func(g Gomega) {
-				instances, err := upgraded.instances(ctx)
-				g.Expect(instances, err).To(HaveLen(3))
-				for i := range instances {
-					g.Expect(requiresOwnNode(&instances[i])).To(BeTrue(), instances[i].Name)
-				}
+				g.Expect(upgraded.instanceUIDs(ctx)).To(And(HaveLen(3), HaveEach(Not(BeElementOf(before)))))
 				upgraded.expectHealthy(ctx, g)
 			}).Should(Succeed())
+			healthy := time.Now()
+			Eventually(ctx, func(g Gomega) { g.Expect(logs.attempts(upgraded, healthy).acknowledged()).NotTo(BeEmpty()) }).Should(Succeed())
 			publish("new-defaults-write-pause-seconds", seconds(logs.attempts(upgraded, since).longestPause(since, time.Now())), "s")
-			Expect(settings(ctx)).To(Equal("required,true,required,15,C"))
+			Expect(settings(ctx)).To(Equal("required,true,preferred,15,C"))
 			Expect(logs.rowsLost(ctx, upgraded, time.Time{})).To(BeZero())
-			Expect(upgraded.conditions(ctx)).NotTo(haveCondition(steward.ConditionDatabaseReady, metav1.ConditionTrue, "can lose"))
 		})
 	})
 }
