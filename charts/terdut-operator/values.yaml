@@ -94,7 +94,7 @@ modules:
       selinux: false
       # -- Name of the Secret that contains the password for volume backups, under the key `password`. The Secret must
       # exist in every namespace that has a volume, and `backupStore` must also be set. Keep a copy of the password
-      # outside the cluster. Default: no new volume backups are set up.
+      # outside the cluster. Required with `backupStore`; `none` turns volume backups off.
       volumeBackupSecret: ""
       # -- Image of the Jobs that back up and restore volumes. It must contain restic 0.18 or later and BusyBox.
       # Default: `docker.io/restic/restic:0.18.1`.

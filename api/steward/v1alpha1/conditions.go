@@ -113,6 +113,9 @@ const (
 	// ReasonDataNotRestored means that the namespace appears to be in the middle of a restore from a backup. The
 	// operator waits, because a new, empty database, queue or volume would take the place of the saved one.
 	ReasonDataNotRestored = "DataNotRestored"
+	// ReasonCutoverWithoutBackups means that the pods stay on a database with backups, because the database that the
+	// spec now refers to has none.
+	ReasonCutoverWithoutBackups = "CutoverWithoutBackups"
 	// ReasonPeersUnknown means that a NetworkPolicy would block a cluster component, such as Prometheus, because the
 	// site settings do not identify its pods.
 	ReasonPeersUnknown = "PeersUnknown"

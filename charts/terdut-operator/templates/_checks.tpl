@@ -3,6 +3,11 @@
 {{- if not (or .Values.modules.terdut.enabled .Values.modules.steward.enabled .Values.modules.tend.enabled) -}}
 {{- fail "no module is enabled. Set modules.terdut.enabled, modules.steward.enabled or modules.tend.enabled to true" -}}
 {{- end -}}
+{{- with .Values.modules.steward.site -}}
+{{- if and $.Values.modules.steward.enabled .backupStore (not .volumeBackupSecret) -}}
+{{- fail "modules.steward.site.backupStore is set, but volumes would not be backed up. Set modules.steward.site.volumeBackupSecret to the Secret with their password, or to none. See docs/operate/site-settings.md#backups" -}}
+{{- end -}}
+{{- end -}}
 {{- $own := .Release.Namespace -}}
 {{- $watched := .Values.watchNamespaces -}}
 {{- if and $watched .Values.modules.tend.enabled -}}

@@ -5,7 +5,7 @@ metadata: {name: miniflux}
 spec:
   team: web
   owner: web@example.com
-  tier: development # one pod, and the database is deleted with the Application
+  tier: development # one pod, and no backups
   workload:
     image: docker.io/miniflux/miniflux:2.3.5
     command: [/usr/bin/miniflux]

@@ -7,6 +7,7 @@ modules:
       gateway: infra/public # defined in gateway.yaml
       gatewayListener: https
       backupStore: backups # the ObjectStore in tenant.yaml
+      volumeBackupSecret: restic # a Secret in each team's namespace
       imageCatalog: postgresql-standard-trixie
       monitoringLabels: {release: prometheus} # must match the selectors in monitoring.yaml
     rules:

@@ -50,8 +50,12 @@ type Rule struct {
 // Parts describes which components of an Application need alerts, and which failures the operator has observed.
 type Parts struct {
 	// Each of these fields enables the alerts for one component. Requests enables the alerts on the workload's HTTP
-	// metrics, and Backups those on the database's backups.
-	Workload, Requests, Database, Backups, Cache, Queue, Migration bool
+	// metrics.
+	Workload, Requests, Database, Cache, Queue, Migration bool
+	// BackupSchedule is the cron schedule of the database's backups. It is empty if the database has no archive.
+	BackupSchedule string
+	// LacksBackups is true if the database that the Application uses should have an archive, but has none.
+	LacksBackups bool
 	// Route is true if a Probe checks the route from outside.
 	Route bool
 	// DatabaseApart is true if the database instances should run on different nodes. It is false if the spec allows
@@ -148,10 +152,13 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 		rules = append(rules, databaseAlerts(app)...)
 		rules = append(rules, standbyAlerts(app, effective.DatabaseInstances, parts.DatabaseApart)...)
 		rules = append(rules, fullDiskAlerts(app, parts.FullDisk)...)
-		if parts.Backups {
-			rules = append(rules, backupAlerts(app, effective.BackupSchedule)...)
+		if parts.BackupSchedule != "" {
+			rules = append(rules, backupAlerts(app, parts.BackupSchedule)...)
 			rules = append(rules, failoverAlerts(app, parts.FailoverGrace)...)
 		}
+	}
+	if parts.LacksBackups {
+		rules = append(rules, noBackups)
 	}
 	rules = append(rules, drillAlerts(parts.Drill)...)
 	if parts.Cache {

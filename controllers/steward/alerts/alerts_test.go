@@ -11,13 +11,14 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"github.com/robfig/cron/v3"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/promtool"
 )
 
-var everything = Parts{Workload: true, Requests: true, Database: true, DatabaseApart: true, Backups: true,
+var everything = Parts{Workload: true, Requests: true, Database: true, DatabaseApart: true, BackupSchedule: "0 3 * * *",
 	Cache: true, Queue: true, Deployments: []Deployment{{Scaling: payments().Spec.Scaling}}}
 
 // payments returns an Application that enables the features for which alerts are generated.
@@ -214,8 +215,14 @@ func TestBackupAgeFollowsTheSchedule(t *testing.T) {
 		"0 22-6 * * *":   26,       // is not valid
 	} {
 		t.Run(schedule, func(t *testing.T) {
-			NewWithT(t).Expect(backupHours(schedule)).To(Equal(hours))
+			NewWithT(t).Expect(backupHours(schedule, cron.ParseStandard)).To(Equal(hours))
 		})
+	}
+}
+
+func TestDatabaseScheduleNeedsBothDays(t *testing.T) {
+	for schedule, hours := range map[string]int{"0 3 */2 * 1-5": 144, "0 3 1-7 * */7": 864, "0 3 1 * 1": 8 * 24, "0 3 * * *": 26} {
+		NewWithT(t).Expect(backupHours(schedule, parseLikeCloudNativePG)).To(Equal(hours), schedule)
 	}
 }
 

@@ -106,9 +106,18 @@ func databaseAlerts(app *v1alpha1.Application) []rule {
 	}}
 }
 
+// noBackups waits an hour, because a new namespace may receive its ObjectStore after its first Application.
+var noBackups = rule{
+	name: "DatabaseBackupTooOld", severity: warning, lasting: "1h", expr: "vector(1)",
+	summary: "the database of $app is not backed up",
+	description: "Either the namespace has no ObjectStore, or $app uses the database of another Application that has no " +
+		"backups. The output of " + describeApplication + " shows which. If the database " +
+		"needs no backups, set spec.database.backup.enabled to false in the Application that manages it.",
+}
+
 func backupAlerts(app *v1alpha1.Application, schedule string) []rule {
 	const backupAge = "time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{$instances})"
-	hours := backupHours(schedule)
+	hours := backupHours(schedule, parseLikeCloudNativePG)
 	return []rule{{
 		name: "DatabaseArchivingFails", severity: urgent(app), lasting: "15m",
 		expr:    "max(cnpg_pg_stat_archiver_last_failed_time{$instances} - cnpg_pg_stat_archiver_last_archived_time{$instances}) > 0",

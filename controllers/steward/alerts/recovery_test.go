@@ -12,7 +12,7 @@ import (
 
 func TestRecoveryAlerts(t *testing.T) {
 	app := payments()
-	parts := Parts{Database: true, Backups: true, FailoverGrace: 70 * time.Minute, FullDisk: `class "local": {{ $app }}`}
+	parts := Parts{Database: true, BackupSchedule: "0 3 * * *", FailoverGrace: 70 * time.Minute, FullDisk: `class "local": {{ $app }}`}
 	rules, err := json.Marshal(File{Groups: []Group{For(app, app.Status.Effective, parts)}})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	promtool.Test(t, rules, "testdata/recovery.yaml")

@@ -24,14 +24,14 @@ var calendarStart = time.Date(2001, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // backupHours returns the age in hours at which the last backup counts as too old. Unless the five-field cron schedule
 // runs every day, this is its longest gap plus a day. An invalid schedule gets the limit of a daily one.
-func backupHours(schedule string) int {
+func backupHours(schedule string, parse func(string) (cron.Schedule, error)) int {
 	fields := strings.Fields(spec.SundayAsZero(schedule))
 	if len(fields) != 5 {
 		return dailyBackupHours
 	}
 	// Evaluate the dates and the times of day separately, because a schedule can run 1,440 times on each date.
 	times, timesErr := cron.ParseStandard(strings.Join(fields[:2], " ") + " * * *")
-	dates, datesErr := cron.ParseStandard("0 0 " + strings.Join(fields[2:], " "))
+	dates, datesErr := parse("0 0 " + strings.Join(fields[2:], " "))
 	if timesErr != nil || datesErr != nil {
 		return dailyBackupHours
 	}
@@ -48,6 +48,19 @@ func backupHours(schedule string) int {
 		return dailyBackupHours
 	}
 	return int(math.Ceil((gap - dailySpan(times)).Hours())) + 24
+}
+
+// parseLikeCloudNativePG parses a five-field schedule as version 1 of the cron library does, which CloudNativePG uses.
+// If a day field has a star, both day fields must match. Version 3 accepts either field once the star has a step.
+func parseLikeCloudNativePG(schedule string) (cron.Schedule, error) {
+	// starBit is the bit with which the library marks a field as a star.
+	const starBit = 1 << 63
+	parsed, err := cron.ParseStandard(schedule)
+	fields := strings.Fields(schedule)
+	if days, ok := parsed.(*cron.SpecSchedule); ok && strings.ContainsAny(fields[2]+fields[4], "*?") {
+		days.Dom |= starBit
+	}
+	return parsed, err
 }
 
 // longestGap returns the longest interval between two dates of a schedule that runs at midnight. It considers the

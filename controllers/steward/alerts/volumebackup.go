@@ -3,6 +3,8 @@ package alerts
 import (
 	"fmt"
 	"time"
+
+	"github.com/robfig/cron/v3"
 )
 
 // VolumeBackups describes the state of a volume's backups, as observed by the operator.
@@ -26,7 +28,7 @@ func volumeBackupAlerts(backups *VolumeBackups) []rule {
 		return nil
 	}
 	const describe = "The VolumeBackupReady condition in " + describeApplication + " shows the cause."
-	hours := backupHours(backups.Schedule)
+	hours := backupHours(backups.Schedule, cron.ParseStandard)
 	rules := []rule{{
 		name: "VolumeBackupTooOld", severity: warning, lasting: "1h",
 		expr:        fmt.Sprintf("vector(time() - %d) > %d * 3600", backups.Since.Unix(), hours),

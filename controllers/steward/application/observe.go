@@ -217,6 +217,7 @@ func summarize(
 ) {
 	out := &app.Status
 	out.Effective = spec.Effective(app)
+	out.Effective.BackupSchedule = snap.BackupSchedule(app)
 	out.Children = nil
 	out.Revision = choice.Status(app, snap, snap.OwnedDeployment(app.Name))
 	out.URL = route.URL(app, snap, routeFacts)

@@ -113,6 +113,9 @@ type Snapshot struct {
 	// Settled is true if the snapshot simulates the final state for `kubectl terdut plan`, in which all rollouts are
 	// assumed to be complete.
 	Settled bool
+	// UsesDatabaseWithoutBackups is true if the pods use a database that the operator has created for another
+	// Application, and that has no backups although nobody has turned them off.
+	UsesDatabaseWithoutBackups bool
 }
 
 // Kept records which backup settings were recovered from existing objects. These backups continue although their

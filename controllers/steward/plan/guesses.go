@@ -109,6 +109,7 @@ func (p *previewer) assumeOpposite(snap *live.Snapshot) {
 		snap.BackupStoreExists = false
 	case hasVolumeStore:
 		snap.Site.VolumeBackupSecret = ""
+		snap.Site.NoVolumeBackups = true
 	case hasGateway:
 		assumeIngress(snap)
 	case permitsKeys:

@@ -64,7 +64,7 @@ func TestGuesses(t *testing.T) {
 			stored: web + volume, edit: "volume: {backup: {}}",
 			want: rows{
 				"CronJob shop.backup": "created, if the cluster is configured to back up volumes",
-				"PrometheusRule shop": "changed, if the cluster is configured to back up volumes",
+				"PrometheusRule shop": "changed",
 			},
 		},
 		"the status shows an Ingress": {

@@ -99,6 +99,9 @@ func (p *previewer) assumeCache(ctx context.Context, app *v1alpha1.Application, 
 // assumeVolumeStore assumes that the ObjectStore and the password Secret for volume backups exist if the user cannot
 // see them. It makes no such assumption if the stored status reports that there is no backup store.
 func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot) {
+	if !p.siteKnown {
+		snap.Site.NoVolumeBackups = !p.hasReason(v1alpha1.ConditionVolumeBackupReady, v1alpha1.ReasonNoBackupStore)
+	}
 	lacksStore := p.hasReason(v1alpha1.ConditionVolumeBackupReady, v1alpha1.ReasonNoBackupStore) ||
 		p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
 	if app.Spec.Volume == nil || lacksStore {

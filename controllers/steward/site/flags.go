@@ -42,9 +42,9 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 		"ServiceAccount that new databases and volume backups use to access the bucket. Each of their namespaces needs it")
 	flags.BoolVar(&s.SELinux, "steward-selinux", false,
 		"run all pods that share a volume at the same SELinux level. Backups of an existing volume wait until its workload restarts")
-	flags.StringVar(&s.VolumeBackupSecret, "steward-volume-backup-secret", "",
-		"Secret with the password for volume backups (key: password). Each namespace with a volume needs it. "+
-			"Empty sets up no new volume backups")
+	flags.Func("steward-volume-backup-secret",
+		"`name` of the Secret with the password for volume backups (key: password), or none to turn them off. Each "+
+			"namespace with a volume needs it", s.setVolumeBackupSecret)
 	flags.StringVar(&s.ResticImage, "steward-restic-image", "",
 		"restic image for volume backups. Empty means "+DefaultResticImage)
 	flags.StringVar(&s.SharedStorageClass, "steward-shared-storage-class", "",
@@ -85,6 +85,15 @@ func (s *Settings) addIngressAnnotation(text string) error {
 			"--steward-certificate-issuer instead", text)
 	}
 	s.IngressAnnotations = labels.Merge(s.IngressAnnotations, labels.Set{key: value})
+	return nil
+}
+
+func (s *Settings) setVolumeBackupSecret(name string) error {
+	s.NoVolumeBackups = name == "none"
+	s.VolumeBackupSecret = name
+	if s.NoVolumeBackups {
+		s.VolumeBackupSecret = ""
+	}
 	return nil
 }
 

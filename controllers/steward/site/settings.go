@@ -41,6 +41,9 @@ type Settings struct {
 	// VolumeBackupSecret is the name of the Secret in each namespace that contains the restic password. Setting it
 	// enables the volume backups that an Application's tier prescribes.
 	VolumeBackupSecret string
+	// NoVolumeBackups is true if the platform team has decided against volume backups. Otherwise a missing
+	// VolumeBackupSecret is reported for each volume that its tier would back up.
+	NoVolumeBackups bool
 	// ResticImage is the image that backs up and restores volumes. It defaults to [DefaultResticImage].
 	ResticImage string
 	// SharedStorageClass is the storage class for new shared (ReadWriteMany) volumes. It defaults to StorageClass.

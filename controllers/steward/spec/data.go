@@ -49,7 +49,7 @@ type DataService struct {
 	// connection URL, and its key is the only one that the Secret must contain.
 	Variables []Variable
 
-	explicitPolicy, tierPolicy v1alpha1.RetentionPolicy
+	explicitPolicy, defaultPolicy v1alpha1.RetentionPolicy
 }
 
 // Variable maps the name of an environment variable to the Secret key that contains its value.
@@ -186,8 +186,17 @@ func (s DataService) configured(
 	s.Managed = true
 	s.Secret = s.ManagedSecret
 	s.explicitPolicy = policy
-	s.tierPolicy = Tiers[app.Spec.Tier].policy
+	s.defaultPolicy = v1alpha1.RetentionRetain
+	if s.Kind == kinds.Cluster && isTemporaryCopy(app) {
+		s.defaultPolicy = v1alpha1.RetentionDelete
+	}
 	return s
+}
+
+// isTemporaryCopy reports whether the plugin has restored the Application's database for inspection, and nobody has
+// prepared it for production since.
+func isTemporaryCopy(app *v1alpha1.Application) bool {
+	return app.Annotations[v1alpha1.AnnotationTemporaryCopy] == "true" && app.Spec.Tier == v1alpha1.TierDevelopment
 }
 
 // Host returns the name of the Kubernetes Service that clients of a managed data service connect to. This is the host
@@ -202,13 +211,13 @@ func (s DataService) Host() string {
 // Policy returns the effective deletion policy of a data service. The caller passes the annotations of the service's
 // existing object, in which the operator has recorded the previous policy.
 //
-// A policy that is set explicitly in the spec always wins. Otherwise a recorded Retain stays in effect, so that
-// changing the tier or removing the service from the spec never downgrades it to Delete. In all other cases the tier's
-// default applies, with the recorded policy as the last fallback.
+// A policy that is set explicitly in the spec always wins. Otherwise data that the spec declares is retained, except for
+// a temporary copy on which no cutover has recorded Retain. Data that the spec no longer declares has its recorded
+// policy.
 func (s DataService) Policy(annotations map[string]string) v1alpha1.RetentionPolicy {
 	recorded := v1alpha1.RetentionPolicy(annotations[v1alpha1.AnnotationDeletionPolicy])
 	if recorded == v1alpha1.RetentionRetain {
 		return cmp.Or(s.explicitPolicy, recorded)
 	}
-	return cmp.Or(s.explicitPolicy, s.tierPolicy, recorded)
+	return cmp.Or(s.explicitPolicy, s.defaultPolicy, recorded)
 }

@@ -6,14 +6,14 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 func TestOnlyAnExplicitDeleteLowersThePolicy(t *testing.T) {
 	g := NewWithT(t)
 	for _, c := range []struct{ manifest, recorded, want string }{
-		{"tier: development, database: {}", "", "Delete"},
+		{"tier: development, database: {}", "", "Retain"},
+		{"tier: development, database: {}", "Delete", "Retain"},
 		{"tier: development, database: {}", "Retain", "Retain"},
 		{"database: {deletionPolicy: Delete}", "Retain", "Delete"},
 		{"database: {}", "Delete", "Retain"},
@@ -45,15 +45,16 @@ func TestNamesOfManagedData(t *testing.T) {
 	}
 }
 
-func TestTierAndSiteDecideVolumeBackups(t *testing.T) {
-	g := NewWithT(t)
-	for _, c := range []struct{ manifest, secret, want string }{
-		{"volume: {}", "restic", "0 2 * * *"},
-		{"volume: {}", "", ""},
-		{"tier: development, volume: {}", "restic", ""},
-		{"volume: {backup: {enabled: false}}", "restic", ""},
-		{"volume: {backup: {schedule: '0  1 * * 5-7'}}", "", "0 1 * * 5,6,0"},
+func TestTemporaryCopyIsDeletedUntilACutover(t *testing.T) {
+	for _, c := range []struct{ manifest, recorded, want string }{
+		{"tier: development, database: {}", "", "Delete"},
+		{"tier: development, database: {}", "Retain", "Retain"},
+		{"tier: standard, database: {}", "Delete", "Retain"},
+		{"tier: development, database: {deletionPolicy: Retain}", "Delete", "Retain"},
 	} {
-		g.Expect(spec.VolumeBackupSchedule(shop(t, c.manifest), site.Settings{VolumeBackupSecret: c.secret})).To(Equal(c.want), "%+v", c)
+		app := shop(t, c.manifest)
+		app.Annotations = map[string]string{v1alpha1.AnnotationTemporaryCopy: "true"}
+		annotations := map[string]string{v1alpha1.AnnotationDeletionPolicy: c.recorded}
+		NewWithT(t).Expect(string(spec.Database(app).Policy(annotations))).To(Equal(c.want), "%+v", c)
 	}
 }

@@ -13,7 +13,7 @@ import (
 func TestEffective(t *testing.T) {
 	for text, want := range map[string]v1alpha1.Effective{
 		"{tier: development, workload: {}, database: {}}": {
-			Replicas: 1, DatabaseInstances: 1, ScrapeInterval: "60s", DataDeletionPolicy: "Delete",
+			Replicas: 1, DatabaseInstances: 1, ScrapeInterval: "60s", DataDeletionPolicy: "Retain",
 		},
 		"{workload: {}, database: {}}": {
 			Replicas: 2, DatabaseInstances: 1, BackupSchedule: "0 3 * * *",

@@ -8,7 +8,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
 // tier contains the defaults that a tier provides for settings that the spec does not specify.
@@ -16,19 +15,18 @@ type tier struct {
 	Replicas, Instances          int32
 	backups                      bool
 	scrapeInterval, availability string
-	policy                       v1alpha1.RetentionPolicy
 }
 
 // Tiers maps each tier to its defaults.
 var Tiers = map[v1alpha1.Tier]tier{
 	v1alpha1.TierDevelopment: {
-		Replicas: 1, Instances: 1, scrapeInterval: "60s", policy: v1alpha1.RetentionDelete,
+		Replicas: 1, Instances: 1, scrapeInterval: "60s",
 	},
 	v1alpha1.TierStandard: {
-		Replicas: 2, Instances: 1, backups: true, scrapeInterval: "30s", availability: "99.5", policy: v1alpha1.RetentionRetain,
+		Replicas: 2, Instances: 1, backups: true, scrapeInterval: "30s", availability: "99.5",
 	},
 	v1alpha1.TierCritical: {
-		Replicas: 3, Instances: 3, backups: true, scrapeInterval: "15s", availability: "99.9", policy: v1alpha1.RetentionRetain,
+		Replicas: 3, Instances: 3, backups: true, scrapeInterval: "15s", availability: "99.9",
 	},
 }
 
@@ -58,11 +56,8 @@ func Effective(app *v1alpha1.Application) *v1alpha1.Effective {
 	}
 	if d := manifest.Database; d != nil && d.SecretRef == nil {
 		out.DatabaseInstances = Instances(d.HighAvailability, byTier.Instances)
-		out.BackupSchedule = backupSchedule(d.Backup, byTier.backups)
-		out.DataDeletionPolicy = byTier.policy
-		if d.DeletionPolicy != "" {
-			out.DataDeletionPolicy = d.DeletionPolicy
-		}
+		out.BackupSchedule = BackupSchedule(app, false)
+		out.DataDeletionPolicy = Database(app).Policy(nil)
 	}
 	return out
 }
@@ -93,20 +88,22 @@ func Instances(highAvailability *bool, byTier int32) int32 {
 	return 1
 }
 
-// backupSchedule returns the cron schedule of the database backups, or "" if backups are disabled. byTier is true if
-// the tier enables backups by default.
-func backupSchedule(b *v1alpha1.Backup, byTier bool) string {
-	if b == nil {
-		b = &v1alpha1.Backup{}
-	}
-	switch {
-	case !ptr.Deref(b.Enabled, byTier || b.Schedule != ""):
+// BackupSchedule returns the cron schedule of the database backups, or "" if there are none. Backups that are already
+// running continue in every tier, until the spec turns them off.
+func BackupSchedule(app *v1alpha1.Application, isRunning bool) string {
+	database := app.Spec.Database
+	if database == nil || database.SecretRef != nil {
 		return ""
-	case b.Schedule != "":
-		return ExpandSchedule(b.Schedule)
 	}
-	return "0 3 * * *"
+	backup := ptr.Deref(database.Backup, v1alpha1.Backup{})
+	if !ptr.Deref(backup.Enabled, isRunning || TierHasBackups(app) || backup.Schedule != "") {
+		return ""
+	}
+	return ExpandSchedule(cmp.Or(backup.Schedule, "0 3 * * *"))
 }
+
+// TierHasBackups reports whether the Application's tier turns backups on by default.
+func TierHasBackups(app *v1alpha1.Application) bool { return Tiers[app.Spec.Tier].backups }
 
 // ResourcesOf returns the resource requests and limits for an instance of a data service with the given size. There is
 // no CPU limit, because it would throttle a database in the middle of a query.
@@ -119,16 +116,14 @@ func ResourcesOf(size v1alpha1.Size) corev1.ResourceRequirements {
 	}
 }
 
-// VolumeBackupSchedule returns the cron schedule of the volume backups, or "" if they are disabled. A tier enables
-// volume backups by default only if they are configured in the operator's site settings.
-func VolumeBackupSchedule(app *v1alpha1.Application, settings site.Settings) string {
+// VolumeBackupSchedule returns the cron schedule of the volume backups, or "" if there are none. The byDefault parameter
+// decides for a volume without a backup block.
+func VolumeBackupSchedule(app *v1alpha1.Application, byDefault bool) string {
 	if app.Spec.Volume == nil {
 		return ""
 	}
 	backup := ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{})
-	enabledByTier := Tiers[app.Spec.Tier].backups && settings.VolumeBackupSecret != ""
-	byDefault := app.Spec.Volume.Backup != nil || enabledByTier
-	if !ptr.Deref(backup.Enabled, byDefault) {
+	if !ptr.Deref(backup.Enabled, byDefault || app.Spec.Volume.Backup != nil) {
 		return ""
 	}
 	return SundayAsZero(ExpandSchedule(cmp.Or(backup.Schedule, "0 2 * * *")))

@@ -49,11 +49,8 @@ func (v values) whyNoBackups(block string) string {
 // whyDeleted describes the setting that causes the data of a spec section, such as "database", to be deleted together
 // with the Application. It returns an empty string if the data is retained.
 func (v values) whyDeleted(block string) string {
-	switch policy := v[block+".deletionPolicy"]; {
-	case policy == string(steward.RetentionDelete):
+	if v[block+".deletionPolicy"] == string(steward.RetentionDelete) {
 		return block + ".deletionPolicy is Delete"
-	case policy == "" && v.isDevelopment():
-		return "the tier is development"
 	}
 	return ""
 }

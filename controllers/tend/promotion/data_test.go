@@ -11,7 +11,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 )
@@ -25,7 +24,6 @@ func TestDevelopmentTierInProduction(t *testing.T) {
 	f.Expect(f.propose()).To(HaveField("Body", ContainSubstring(`Production's data is at risk:
 
     No backups              the database, because the tier is development
-    Deleted, not retained   the database, because the tier is development
     Lost at each restart    the keys and jobs in the cache, because it has no storage
     To change this          have the owner edit the sandbox's Application, and make a new request
 
@@ -73,7 +71,7 @@ func TestRisksAgreeWithSteward(t *testing.T) {
 				})
 			}
 			g.Expect(lists("No backups", "database")).To(Equal(spec.Effective(typed).BackupSchedule == ""), manifest)
-			volumeSchedule := spec.VolumeBackupSchedule(typed, site.Settings{VolumeBackupSecret: "restic"})
+			volumeSchedule := spec.VolumeBackupSchedule(typed, spec.TierHasBackups(typed))
 			g.Expect(lists("No backups", "volume")).To(Equal(volumeSchedule == ""), manifest)
 			for _, s := range spec.Persistent(typed) {
 				if s.Managed {

@@ -43,7 +43,8 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 	BeforeAll(func(ctx SpecContext) {
 		slack := cluster.StartWebhook()
 		reader = newPageReader(ctx, "docs/start/production.md", "payments",
-			"REGISTRY=git.ryuvia.com/niklas", "S3_KEY_ID=test", "S3_KEY=only-for-this-test", "SLACK_URL="+slack.URL)
+			"REGISTRY=git.ryuvia.com/niklas", "S3_KEY_ID=test", "S3_KEY=only-for-this-test", "RESTIC_PASSWORD=only-for-these-volumes",
+			"SLACK_URL="+slack.URL)
 		// The last code block has port-forwards that never exit, so it is removed from the reader's steps and run
 		// separately.
 		last := len(reader.steps) - 1

@@ -124,7 +124,7 @@ team: shop
 owner: shop@example.com
 tier: development
 workload: {image: 'registry.test/shop:1'}
-volume: {storage: 1Gi, shared: true, paths: {media: /media}}
+volume: {storage: 1Gi, shared: true, paths: {media: /media}, deletionPolicy: Delete}
 `
 	app := &steward.Application{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: name}}
 	w.Expect(yaml.UnmarshalStrict([]byte(spec+more), &app.Spec)).To(Succeed())

@@ -33,7 +33,8 @@ func TestProductionWithSandboxes(t *testing.T) {
 	g := NewWithT(t)
 	c := startProductionCluster(t)
 	production := newReader(t, c, "docs/start/production.md",
-		"S3_KEY_ID=test", "S3_KEY=only-for-this-test", "SLACK_URL=https://slack.example.com/webhook")
+		"S3_KEY_ID=test", "S3_KEY=only-for-this-test", "RESTIC_PASSWORD=only-for-these-volumes",
+		"SLACK_URL=https://slack.example.com/webhook")
 	team := newShell(t, c.kubeconfig(t, "bob", "payments"))
 	production.shells[page.Member] = team
 	production.run(t, c, production.steps[:production.indexOf(t, "feeds --wait")+1])

@@ -46,6 +46,8 @@ var samples = []struct {
 	{regexp.MustCompile(`^job$`), "tidy"},
 	{regexp.MustCompile(`^targetRevision$|\.LastServed\(\)\.Number$`), "1"},
 	{regexp.MustCompile(`^u\.(Secret|Key)$`), "token"},
+	{regexp.MustCompile(`\brestoredTo\b`), "1s"},
+	{regexp.MustCompile(`^target\.GetName\(\)$`), "shop-copy"},
 	// A hint is a separate sentence, whose commands are collected from the function that builds it.
 	{regexp.MustCompile(`Hint\(`), ""},
 	{regexp.MustCompile(`^crd\.Module\(`), "steward"},

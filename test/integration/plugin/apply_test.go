@@ -24,7 +24,7 @@ func TestPlanAsApply(t *testing.T) {
 	for _, apply := range []string{"apply", "apply --server-side"} {
 		t.Run(apply, func(t *testing.T) {
 			x := env.New(t, refserver.Options{})
-			with, without := write(t, application(x.Tenant, "shop", "tier: development, database: {}")), write(t, application(x.Tenant, "shop", "tier: development"))
+			with, without := write(t, application(x.Tenant, "shop", "tier: development, database: {deletionPolicy: Delete}")), write(t, application(x.Tenant, "shop", "tier: development"))
 			kubectl(t, `%s -f %s && kubectl patch -f %[2]s --type=merge -p '{"spec":{"suspended":true}}'`, apply, with)
 			settle(x, parse(x, application(x.Tenant, "shop", "")), "Suspended")
 			x.Expect(terdut(t, nil, 0, "plan -f %s", with)).To(Equal("nothing changes\n"))

@@ -68,7 +68,7 @@ func TestData(t *testing.T) {
 	t.Run("policies", func(t *testing.T) {
 		for _, tier := range []v1alpha1.Tier{v1alpha1.TierDevelopment, v1alpha1.TierStandard, v1alpha1.TierCritical} {
 			for _, policy := range []v1alpha1.RetentionPolicy{"", v1alpha1.RetentionRetain, v1alpha1.RetentionDelete} {
-				keeps := policy == v1alpha1.RetentionRetain || policy == "" && tier != v1alpha1.TierDevelopment
+				keeps := policy != v1alpha1.RetentionDelete
 				t.Run(fmt.Sprintf("%s %q", tier, policy), func(t *testing.T) {
 					w := newWorld(t, fmt.Sprintf("{tier: %s, database: {deletionPolicy: %q}, queue: {deletionPolicy: %q}}", tier, policy, policy))
 					if policy == "" {
@@ -139,10 +139,13 @@ func TestLowerTierKeepsData(t *testing.T) {
 // When an Application is deleted, its spec can be newer than the deletion policy recorded on its data. If the latest
 // spec retains the data, the data must be retained.
 func TestLastWordCounts(t *testing.T) {
-	w := newWorld(t, "{tier: development, database: {}, queue: {}}").start()
+	w := newWorld(t, "{database: {deletionPolicy: Delete}, queue: {deletionPolicy: Delete}}").start()
 	before := w.uids()
 	w.Annotate(w.app, v1alpha1.Domain+"/paused", "true")
-	w.Change(w.app, func() { w.app.Spec.Tier = v1alpha1.TierStandard })
+	w.Change(w.app, func() {
+		w.app.Spec.Database.DeletionPolicy = ""
+		w.app.Spec.Queue.DeletionPolicy = ""
+	})
 	w.Delete(w.app)
 	w.Gone(w.app)
 	w.Expect(w.kept()).To(BeTrue())

@@ -21,8 +21,8 @@ workload: {image: example.com/shop:1, ports: [{name: http, containerPort: 8080}]
 migration: {args: [migrate]}
 workers: [{name: mail}]
 jobs: [{name: tidy, schedule: "@daily"}]
-volume: {storage: 1Gi, paths: {media: /media}}
-database: {}`
+volume: {storage: 1Gi, paths: {media: /media}, deletionPolicy: Delete}
+database: {deletionPolicy: Delete}`
 
 // endMigrationPod waits for a running migration pod and marks it as failed, with the given pod conditions.
 func (w *world) endMigrationPod(conditions ...corev1.PodCondition) {

@@ -28,14 +28,14 @@ func TestNewApplicationIsNotReadLive(t *testing.T) {
 	stateless := referenceRun(t, newApplicationScenario("new-stateless", webSpec, expectReady(shopApplication)))
 	g.Expect(stateless.reads).To(ConsistOf("K8S get " + shopDeployment + " #1"))
 	withData := referenceRun(t,
-		newApplicationScenario("new-with-data", webSpec+", tier: development, database: {}",
+		newApplicationScenario("new-with-data", webSpec+", tier: development, database: {deletionPolicy: Delete}",
 			expectReady(shopApplication)))
 	g.Expect(withData.reads).To(ContainElement("K8S get " + shopApplication + " #1"))
 }
 
 // TestNoChildOutlivesANewApplication deletes a new Application just before each of the operator's writes in turn.
 func TestNoChildOutlivesANewApplication(t *testing.T) {
-	s := newApplicationScenario("new-and-deleted", webSpec+", tier: development, database: {}, cache: {}")
+	s := newApplicationScenario("new-and-deleted", webSpec+", tier: development, database: {deletionPolicy: Delete}, cache: {}")
 	deletion := &faultMode{name: "deleted", class: classAroundWrite,
 		inject: func(ctx context.Context, p *operatorProcess, e apiRequest) error {
 			if err := remove(shopApplication).do(p.run); err != nil {

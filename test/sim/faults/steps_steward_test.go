@@ -29,7 +29,7 @@ func givenReleasedShop() steps {
 	return steps{
 		apply(namespacesYAML),
 		applyApplication("shop",
-			webSpec+", tier: development, database: {}, migration: {args: [migrate]}, "+processesSpec),
+			webSpec+", tier: development, database: {deletionPolicy: Delete}, migration: {args: [migrate]}, "+processesSpec),
 	}
 }
 

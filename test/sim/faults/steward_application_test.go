@@ -79,7 +79,10 @@ func applicationScenarios() []scenario {
 			remove(shopApplication), expectAbsent(shopApplication), expectDataRetained,
 			applyWithData("standard", ""), expectReady(shopApplication),
 		}},
-		{name: "shop-deleted-with-data", before: start.and(applyWithData("development", "")), steps: steps{
+		{name: "shop-in-development-keeps-data", before: start.and(applyWithData("development", "")), steps: steps{
+			removeData, expectDataRetained,
+		}},
+		{name: "shop-deleted-with-data", before: withDeletePolicy, steps: steps{
 			remove(shopApplication), expectAbsent(shopApplication, databaseCluster, queueCluster),
 		}},
 		{name: "shop-last-word", before: withDeletePolicy, steps: steps{

@@ -79,7 +79,7 @@ func namespaceCopyScenarios() []scenario {
 	startCopyEmpty := withObject(copyOf(shopApplication), func(r *run, app *unstructured.Unstructured) error {
 		return annotate(copyOf(shopApplication), "platform.steward.sh/start-empty", string(app.GetUID())).do(r)
 	})
-	disposable := empty.and(applyApplication("shop", "tier: development, database: {restore: {archive: old}}"))
+	disposable := empty.and(applyApplication("shop", "tier: development, database: {deletionPolicy: Delete, restore: {archive: old}}"))
 	expectRestoredAgain := func(times int) step {
 		return together(
 			expectReady(shopApplication), expectCreations(databaseCluster, times),
@@ -116,7 +116,7 @@ func namespaceCopyScenarios() []scenario {
 		{name: "copy-of-a-database-is-renewed", before: disposable, steps: steps{
 			remove(databaseCluster), expectRestoredAgain(1),
 			patch(shopApplication, "spec: {database: null}"), expectAbsent(databaseCluster),
-			patch(shopApplication, "spec: {database: {restore: {archive: old}}}"), expectRestoredAgain(2),
+			patch(shopApplication, "spec: {database: {deletionPolicy: Delete, restore: {archive: old}}}"), expectRestoredAgain(2),
 		}},
 	}
 }

@@ -108,7 +108,27 @@ func cutoverScenarios() []scenario {
 			expectField("CronJob platform/shop-tidy", secretNamePath+"{.spec.suspend}", secret+" "+suspended),
 		)
 	}
+	const temporaryCopyYAML = `{apiVersion: platform.steward.sh/v1alpha1, kind: Application,
+  metadata: {name: copy, namespace: platform, annotations: {platform.steward.sh/temporary-copy: "true",
+    platform.steward.sh/copy-of: "shop@2026-12-20T14:01:00Z"}},
+  spec: {team: payments, owner: alice, tier: development, database: {}}}`
+	const copyApplication = "Application platform/copy"
+	withCopy := steps{together(apply(namespacesYAML), apply(storeYAML)), apply(temporaryCopyYAML)}
+	backedUp := withCopy.and(applyShopWith("{backup: {enabled: true}}"))
 	return []scenario{
+		{name: "temporary-copy-is-deleted", before: withCopy, steps: steps{remove(copyApplication), expectAbsent(copyCluster)}},
+		{name: "cutover-waits-for-backups", before: backedUp, steps: steps{
+			cutOverToCopy, expectCondition(shopApplication, "Stalled", "True CutoverWithoutBackups"),
+			expectMessage("WorkloadReady", "restore -n platform shop --time 2026-12-20T14:01:00Z --name copy --production"),
+			expectProcesses("shop-db-app", "1", "false"),
+			patch(copyApplication, "spec: {database: {backup: {enabled: false}}}"), runFor(time.Minute),
+			expectProcesses("copy-db-app", "1", "false"), expectReady(shopApplication),
+		}},
+		{name: "temporary-copy-is-retained-after-a-cutover", before: withCopy.and(applyShopWith("{}")), steps: steps{
+			cutOverToCopy, expectProcesses("copy-db-app", "1", "false"),
+			applyShopWith("{}"), expectProcesses("shop-db-app", "1", "false"),
+			remove(copyApplication), expectAbsent(copyApplication), expectRetained(copyCluster),
+		}},
 		{name: "cutover-and-back", before: start.and(apply(oldPodYAML)), steps: steps{
 			cutOverToCopy, expectProcesses("shop-db-app", "0", "true"),
 			expectMessage("WorkloadReady", "pod old to terminate"),

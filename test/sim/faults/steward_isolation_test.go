@@ -43,7 +43,7 @@ func isolationScenarios() []scenario {
 			expectAbsent(workloadPolicy, databasePolicy),
 		}},
 		{name: "shop-isolated-without-peers", before: simple, steps: steps{
-			patch(shopApplication, "spec: {network: {}, queue: {}}"),
+			patch(shopApplication, "spec: {network: {}, queue: {deletionPolicy: Delete}}"),
 			expectCondition(shopApplication, "Stalled", "True PeersUnknown"),
 			expectAbsent(workloadPolicy, databasePolicy), expectCondition(shopApplication, "QueueReady", "True Ready"),
 			patch(shopApplication, "spec: {queue: null}"), expectReady(shopApplication), expectScrapePorts("http 8080"),

@@ -126,7 +126,7 @@ func migrationAttemptScenarios() []scenario {
 // migrationScenarios cover releases of an Application that has a migration.
 func migrationScenarios() []scenario {
 	deploy := applyApplication("shop",
-		webSpec+", tier: development, database: {extensions: [vector]}, migration: {args: [migrate]}, "+processesSpec)
+		webSpec+", tier: development, database: {deletionPolicy: Delete, extensions: [vector]}, migration: {args: [migrate]}, "+processesSpec)
 	running := steps{apply(namespacesYAML), deploy}
 	hanging := running.and(release("hangs"))
 	complete := completeMigration()
@@ -182,7 +182,7 @@ func migrationScenarios() []scenario {
 		},
 		{
 			name:   "migration-keeps-removed-services",
-			before: running.and(patch(shopApplication, "spec: {cache: {}, queue: {}}")),
+			before: running.and(patch(shopApplication, "spec: {cache: {}, queue: {deletionPolicy: Delete}}")),
 			steps: steps{
 				together(release("fails"), patch(shopApplication, "spec: {cache: null, queue: null}")), expectFailed,
 				expectField(cacheDeployment, "{.spec.replicas}", "1"),

@@ -27,7 +27,7 @@ func controllerRevision(number int) string {
 func rolloutScenarios() []scenario {
 	running := givenReleasedShop()
 	simple := steps{
-		apply(namespacesYAML), applyApplication("shop", webSpec+", tier: development, database: {}, cache: {}"),
+		apply(namespacesYAML), applyApplication("shop", webSpec+", tier: development, database: {deletionPolicy: Delete}, cache: {}"),
 	}
 	enableAutoRollback := patch(shopApplication, "spec: {rollout: {onFailure: Rollback}}")
 	// Extend the rollout timeout, because the fake time that passes after each action exceeds the default.

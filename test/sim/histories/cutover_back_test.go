@@ -1,6 +1,8 @@
 package histories
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -127,17 +129,14 @@ func (s scenario) createCopy() {
 	s.create(database)
 }
 
-func TestPlanNotesASwitchWithoutBackups(t *testing.T) {
-	for tier, isNoted := range map[string]bool{"standard": true, "development": false} {
+func TestCutoverWaitsForBackups(t *testing.T) {
+	const held = "the pods keep using their current database, because the new one is not backed up"
+	for tier, isHeld := range map[string]bool{"standard": true, "development": false} {
 		runScenario(t, func(s scenario) {
 			s.createCopy()
 			s.do("create", "database: {}", "tier: "+tier, "migration: {args: [migrate]}")
-			noted := ContainElement(HavePrefix("the new database in Secret copy-db-app is not backed up"))
-			s.Expect(s.planOfWorkload(toOwnSecret).Notes).NotTo(ContainElement(ContainSubstring("is not backed up")))
-			if !isNoted {
-				noted = Not(noted)
-			}
-			s.Expect(s.planOfWorkload(toCopy).Notes).To(noted)
+			s.Expect(fmt.Sprint(s.planOfWorkload(toOwnSecret))).NotTo(ContainSubstring(held))
+			s.Expect(strings.Contains(fmt.Sprint(s.planOfWorkload(toCopy)), held)).To(Equal(isHeld), tier)
 		})
 	}
 }

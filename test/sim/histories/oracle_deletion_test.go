@@ -115,5 +115,5 @@ func (o *oracle) isRetained(block string, data *unstructured.Unstructured) bool 
 	if isInSpec && wanted["deletionPolicy"] != nil {
 		return wanted["deletionPolicy"] == "Retain"
 	}
-	return data.GetAnnotations()[steward.AnnotationDeletionPolicy] != "Delete" || isInSpec && o.app().Spec.Tier != "development"
+	return data.GetAnnotations()[steward.AnnotationDeletionPolicy] != "Delete" || isInSpec
 }

@@ -15,14 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-const (
-	// annotationCopyOf marks an Application as a restored copy. Its value is the name of the original Application and
-	// the target time, for example shop@2026-12-20T14:01:00Z. The annotation remains after spec.database.restore has
-	// been removed.
-	annotationCopyOf = steward.Domain + "/copy-of"
-	// maxNameLength is the maximum length of an Application's name, as enforced by the CRD.
-	maxNameLength = 40
-)
+// maxNameLength is the maximum length of an Application's name, as enforced by the CRD.
+const maxNameLength = 40
 
 var (
 	momentSuffix = regexp.MustCompile(`-[a-z]{3}\d\d-\d{4}$`)
@@ -33,12 +27,12 @@ var (
 // originOf returns the name of the Application that app was restored from, and the time that it was restored to. Both
 // results are "" if app is not a restored copy.
 func originOf(app *steward.Application) (original, at string) {
-	original, at, _ = strings.Cut(app.Annotations[annotationCopyOf], "@")
+	original, at, _ = strings.Cut(app.Annotations[steward.AnnotationCopyOf], "@")
 	return original, at
 }
 
 // IsCopy reports whether an Application was created as a restored copy.
-func IsCopy(app *steward.Application) bool { return app.Annotations[annotationCopyOf] != "" }
+func IsCopy(app *steward.Application) bool { return app.Annotations[steward.AnnotationCopyOf] != "" }
 
 // defaultName returns the default name of a restored copy: the original's name with the target time as a suffix, such
 // as shop-dec20-1401. If the original is itself a copy, its time suffix is replaced.
@@ -68,9 +62,12 @@ func newCopy(original *steward.Application, name string, at moment) *steward.App
 
 	app := &steward.Application{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace:   original.Namespace,
-			Name:        name,
-			Annotations: map[string]string{annotationCopyOf: original.Name + "@" + at.String()},
+			Namespace: original.Namespace,
+			Name:      name,
+			Annotations: map[string]string{
+				steward.AnnotationCopyOf:        original.Name + "@" + at.String(),
+				steward.AnnotationTemporaryCopy: "true",
+			},
 		},
 		Spec: steward.ApplicationSpec{
 			Team:     original.Spec.Team,
@@ -118,7 +115,7 @@ func storageBytes(database *steward.Database) int64 {
 // Manifest is the manifest of a restored copy, without the status and the metadata that the cluster adds.
 type Manifest struct {
 	metav1.TypeMeta `json:",inline"`
-	// Metadata contains only the namespace, the name and the copy-of annotation.
+	// Metadata contains only the namespace, the name and the annotations that mark a copy.
 	Metadata metav1.ObjectMeta `json:"metadata"`
 	// Spec is the complete spec of the copy.
 	Spec steward.ApplicationSpec `json:"spec"`
@@ -126,12 +123,16 @@ type Manifest struct {
 
 // ManifestOf returns the manifest of a restored copy, in a form that the user can apply or commit.
 func ManifestOf(app *steward.Application) *Manifest {
+	annotations := map[string]string{steward.AnnotationCopyOf: app.Annotations[steward.AnnotationCopyOf]}
+	if spec.Database(app).Policy(nil) == steward.RetentionDelete && app.Spec.Database.DeletionPolicy == "" {
+		annotations[steward.AnnotationTemporaryCopy] = "true"
+	}
 	return &Manifest{
 		TypeMeta: metav1.TypeMeta{APIVersion: resource.Application.GroupVersion().String(), Kind: resource.Application.Kind},
 		Metadata: metav1.ObjectMeta{
 			Namespace:   app.Namespace,
 			Name:        app.Name,
-			Annotations: map[string]string{annotationCopyOf: app.Annotations[annotationCopyOf]},
+			Annotations: annotations,
 		},
 		Spec: app.Spec,
 	}

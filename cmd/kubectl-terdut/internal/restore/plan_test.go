@@ -133,10 +133,11 @@ kind: Application
 metadata: {name: shop-dec20-1401, namespace: payments, annotations: {platform.steward.sh/copy-of: "shop@2026-12-20T14:01:00Z"}}
 spec: {team: payments, owner: payments@example.com, database: {version: "17", storage: 20Gi, maxConnections: 300,
   extensions: [pg_trgm], restore: {archive: first, time: "2026-12-20T14:01:00Z"}`
+	temporary := strings.Replace(head, "annotations: {", `annotations: {platform.steward.sh/temporary-copy: "true", `, 1)
 	g := NewWithT(t)
 	app := existingCopy(t, "")
 	g.Expect(app.ObjectMeta).To(Equal(ManifestOf(app).Metadata))
-	g.Expect(ManifestOf(app).Text()).To(MatchYAML(head + "}, tier: development, network: {}}"))
+	g.Expect(ManifestOf(app).Text()).To(MatchYAML(temporary + "}, tier: development, network: {}}"))
 	promote(app, newShop(t, ""))
 	g.Expect(ManifestOf(app).Text()).To(MatchYAML(head + `,
   highAvailability: true, antiAffinity: Required, backup: {schedule: "0 1 * * *"}, deletionPolicy: Retain},

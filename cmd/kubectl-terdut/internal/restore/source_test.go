@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // newClusterAfterCutover returns a cluster in which the Application shop has cut over to its restored copy. The copy's
@@ -57,7 +59,7 @@ func TestFormerDatabaseIsRestoredWithoutABackup(t *testing.T) {
 }
 
 func TestDatabaseBetweenTwoSwitchesCounts(t *testing.T) {
-	s := newClusterAfterCutover(t, "Cluster shop-db", "metadata: {annotations: {"+annotationCopyOf+": between@"+tenMinutesAgo+"}}")
+	s := newClusterAfterCutover(t, "Cluster shop-db", "metadata: {annotations: {"+steward.AnnotationCopyOf+": between@"+tenMinutesAgo+"}}")
 	s.Expect(s.Cluster.Create(t.Context(), newShop(t, "metadata: {name: between}"))).To(Succeed())
 	s.Expect(s.restore(Options{Time: "1h"})).Error().To(MatchError(ContainSubstring("for the Application between instead")))
 }

@@ -18,5 +18,7 @@ patches:
     patch: |
       - {op: add, path: /spec/route, value: {hostnames: [shop-pr-0.payments-preview.example.com]}}
       - {op: add, path: /spec/tier, value: development}
+      # Closing the pull request deletes the preview's data. Repeat this line for each volume, queue or cache with storage.
+      - {op: add, path: /spec/database/deletionPolicy, value: Delete}
       # All previews share the Secret shop of their namespace, if there is one.
       - {op: add, path: /spec/workload/envFrom/-, value: {secretRef: {name: shop, optional: true}}}

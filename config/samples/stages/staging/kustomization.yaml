@@ -15,4 +15,4 @@ patches:
   - target: {kind: Application, name: shop}
     patch: |
       - {op: add, path: /spec/route, value: {hostnames: [shop.payments-staging.example.com]}}
-      - {op: add, path: /spec/tier, value: development} # one pod, no backups, and the data is deleted with the Application
+      - {op: add, path: /spec/tier, value: development} # one pod, and no backups

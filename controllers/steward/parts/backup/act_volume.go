@@ -11,7 +11,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -19,8 +18,8 @@ import (
 // support volume backups, although the Application should still have them. An Event is needed because the
 // VolumeBackupReady condition is removed together with the CronJob.
 func WarnIfVolumeBackupsEnd(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) {
-	isWanted := spec.VolumeBackupSchedule(app, site.Settings{VolumeBackupSecret: "any"}) != ""
-	if snap.Volume.Schedule != nil && isWanted && spec.VolumeBackupSchedule(app, snap.Site) == "" {
+	isWanted := spec.VolumeBackupSchedule(app, !snap.Site.NoVolumeBackups) != ""
+	if snap.Volume.Schedule != nil && isWanted && snap.VolumeBackupSchedule(app) == "" {
 		w.Warning(v1alpha1.EventSpecWarning, "the volume is no longer backed up. The Secret or ObjectStore for its "+
 			"backups is gone, and the operator has no volumeBackupSecret setting to recreate it from. Ask the "+
 			"platform team to set up volume backups again")

@@ -80,10 +80,10 @@ func takeRequest(app *steward.Application, snap *live.Snapshot, token string) *s
 			"created or restored, so it may be outdated. Request the backup again")
 	}
 	request := &steward.BackupStatus{Request: token, StartTime: *timestamp(snap)}
-	if spec.Effective(app).BackupSchedule != "" {
+	if snap.BackupSchedule(app) != "" {
 		request.Database = first.DeepCopy()
 	}
-	if spec.VolumeBackupSchedule(app, snap.Site) != "" {
+	if snap.VolumeBackupSchedule(app) != "" {
 		request.Volume = first.DeepCopy()
 	}
 	return request

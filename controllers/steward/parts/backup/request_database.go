@@ -58,7 +58,7 @@ func databaseObstacle(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *d
 	_, folder := cnpg.Archive(cluster)
 	stopped := database.WhyStopped(app, snap, dbFacts)
 	switch noStore := lacksDatabaseStore(snap); {
-	case spec.Effective(app).BackupSchedule == "":
+	case snap.BackupSchedule(app) == "":
 		return failedPart(snap, "database backups were turned off")
 	case app.Spec.Suspended:
 		return failedPart(snap, "the Application is suspended: %s. Request the backup again once the Application is "+

@@ -48,7 +48,7 @@ func volumeProgress(app *v1alpha1.Application, snap *live.Snapshot, request *v1a
 	case live.JobCondition(job, batchv1.JobComplete) != nil:
 		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), timestamp(snap))
 		return &v1alpha1.BackupPart{Phase: v1alpha1.BackupSucceeded, CompletionTime: ended, Folder: repositoryName(app, snap)}
-	case spec.VolumeBackupSchedule(app, snap.Site) == "":
+	case snap.VolumeBackupSchedule(app) == "":
 		return failedPart(snap, "volume backups were turned off")
 	case app.Spec.Suspended:
 		return failedPart(snap, "the Application is suspended: %s. Request the backup again once the Application is "+

@@ -27,7 +27,7 @@ const requestPollInterval = 5 * time.Second
 // is backed up, and otherwise an error that explains why it is not. Both results are empty if database backups are
 // disabled.
 func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (string, error) {
-	if spec.Effective(app).BackupSchedule == "" {
+	if snap.BackupSchedule(app) == "" {
 		return "", nil
 	}
 	switch noStore := lacksDatabaseStore(snap); {
@@ -72,7 +72,7 @@ func lastBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) (pending 
 // is backed up, and otherwise an error that explains why it is not. Both results are empty if volume backups are
 // disabled.
 func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
-	if spec.VolumeBackupSchedule(app, snap.Site) == "" {
+	if snap.VolumeBackupSchedule(app) == "" {
 		return "", nil
 	}
 	if problem := volumeProblem(app, snap); problem != nil {

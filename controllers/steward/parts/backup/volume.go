@@ -35,7 +35,7 @@ const (
 // RenderVolume returns the CronJob that backs up the Application's volume. It also returns a one-off Job when a backup
 // is needed outside the schedule.
 func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
-	times := spec.VolumeBackupSchedule(app, snap.Site)
+	times := snap.VolumeBackupSchedule(app)
 	existing := snap.Volume.Schedule
 	if times == "" || (existing == nil && lacksVolumeStore(snap) != nil) {
 		return nil

@@ -100,14 +100,15 @@ func setSnapshots(app *v1alpha1.Application, snap *live.Snapshot, summary *v1alp
 
 // VolumeAlerts returns the inputs for the alert rules on volume backups. It returns nil if no backups are expected:
 // they are disabled, the Application is suspended, the PVC is not ready for backups, or backups have never been set up
-// in the namespace.
+// in a namespace that needs no store.
 func VolumeAlerts(app *v1alpha1.Application, snap *live.Snapshot) *alerts.VolumeBackups {
-	times := spec.VolumeBackupSchedule(app, snap.Site)
+	times := snap.VolumeBackupSchedule(app)
 	if times == "" || app.Spec.Suspended || repositoryName(app, snap) == "" {
 		return nil
 	}
 	hasWrongStore := snap.Volume.Store != nil && !snap.Volume.Store.IsOnS3()
-	if lastSnapshotTime(app, snap) == nil && lacksVolumeStore(snap) != nil && !hasWrongStore && !volumePlace(app, snap).HasMoved() {
+	wasNeverSetUp := lastSnapshotTime(app, snap) == nil && lacksVolumeStore(snap) != nil && !volumePlace(app, snap).HasMoved()
+	if wasNeverSetUp && !hasWrongStore && !snap.ExpectsBackups() {
 		return nil
 	}
 	since := cmp.Or(lastSnapshotTime(app, snap), &snap.ClaimOrEmpty(spec.Volume(app)).CreationTimestamp)

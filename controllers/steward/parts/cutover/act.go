@@ -26,7 +26,7 @@ func Advance(ctx context.Context, w *status.Writer, app *v1alpha1.Application, s
 	}
 	isOver := facts.move.to == "" && !facts.hasForeignPods()
 	switch {
-	case facts.move.due && facts.unready == nil && !facts.isBlocked():
+	case facts.move.due && facts.unready == nil && !facts.isBlocked() && !facts.awaitsBackups():
 		return ignoreStale(stop(ctx, w, app, snap, facts))
 	case facts.marked && !facts.move.due, isOver:
 		return ignoreStale(unmark(ctx, w, app, snap))
@@ -37,6 +37,9 @@ func Advance(ctx context.Context, w *status.Writer, app *v1alpha1.Application, s
 // stop scales down the Deployments and suspends the CronJobs that use the old database, and then deletes the Jobs that
 // those CronJobs have scheduled. The processes start again the next time they are applied.
 func stop(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	if err := retainTarget(ctx, w, facts.temporary); err != nil {
+		return err
+	}
 	if !facts.marked {
 		err := apply.Patch(ctx, w.Client, snap.OwnedDeployment(app.Name).DeepCopy(), func(d *appsv1.Deployment) {
 			live.Annotate(d, spec.AnnotationOldDatabase, facts.move.from)
@@ -63,6 +66,18 @@ func stop(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap
 		errs = errors.Join(errs, apply.Delete(ctx, w.Client, run, apply.Background))
 	}
 	return errs
+}
+
+// retainTarget records Retain on the Cluster that the service moves to, because a temporary copy would otherwise be
+// deleted together with the rows that the service writes. A deletionPolicy in the copy's spec still wins. The target is
+// nil unless the operator would delete it by default.
+func retainTarget(ctx context.Context, w *status.Writer, target client.Object) error {
+	if target == nil {
+		return nil
+	}
+	return apply.Patch(ctx, w.Client, target.DeepCopyObject().(client.Object), func(o client.Object) {
+		live.Annotate(o, v1alpha1.AnnotationDeletionPolicy, string(v1alpha1.RetentionRetain))
+	})
 }
 
 // unmark removes the old-database annotation from the workload's Deployment.

@@ -37,9 +37,11 @@ type Facts struct {
 	// usesRetained is true if spec.database.secretRef refers to a database that the operator created, but that no
 	// Application manages any more.
 	usesRetained bool
-	// losesBackups is true if the old database has backups and the new one does not. It is only set if the operator
-	// created the new database.
-	losesBackups bool
+	// unprotected is the Application that manages the new database, if the cutover would end the backups although nobody
+	// has turned them off. It is nil during a rollback, and if the old database does not accept writes.
+	unprotected *v1alpha1.Application
+	// temporary is the Cluster of the new database if it is a copy that would be deleted with its Application.
+	temporary client.Object
 
 	// move is the cutover that is due now, or that will be due once a waiting revision can start. After the cutover,
 	// only its from field is set, for as long as the workload has the old-database annotation.
@@ -80,7 +82,7 @@ func Read(
 		return nil
 	}
 	facts.move = nextMove(app, snap, choice)
-	if err := readProtection(ctx, reader, app, facts); err != nil {
+	if err := readProtection(ctx, reader, app, snap, choice, facts); err != nil {
 		return err
 	}
 	facts.marked = spec.IsStoppedForCutover(workload)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"al.essio.dev/pkg/shellescape"
 	corev1 "k8s.io/api/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -89,6 +90,9 @@ func Hold(
 				"%s stays stopped until revision %d can start, because the spec no longer refers to the previous "+
 					"database (Secret %s)",
 				p.Ref, choice.Wanted.Number, spec.RecordedDatabaseSecret(&p.Earlier.Process)))
+		}
+		if m.due && m.to == facts.move.to && facts.awaitsBackups() {
+			c.SkipApply = cmp.Or(c.SkipApply, noBackups(app, facts.unprotected))
 		}
 		if m.due && !snap.Settled {
 			c.SkipApply = cmp.Or(c.SkipApply, obstacle(app, m, facts))
@@ -183,14 +187,9 @@ func warnings(app *v1alpha1.Application, m move, facts *Facts) (all []warning.Wa
 	return all
 }
 
-// protectionWarnings returns warnings if the database that the Application is moving to has no backups, or if the
-// database in its secretRef has no urgent alerts because no Application manages it.
+// protectionWarnings returns a warning if the database in the Application's secretRef has no urgent alerts because no
+// Application manages it.
 func protectionWarnings(app *v1alpha1.Application, facts *Facts) (all []warning.Warning) {
-	if facts.losesBackups {
-		all = append(all, warning.Data(
-			"the new database in Secret %s is not backed up, although the current one is. Set spec.tier or "+
-				"spec.database.backup in Application %s", facts.move.to, spec.Provider(facts.move.to)))
-	}
 	if facts.usesRetained {
 		provider := spec.Provider(spec.Database(app).Secret)
 		all = append(all, warning.Data(
@@ -198,6 +197,24 @@ func protectionWarnings(app *v1alpha1.Application, facts *Facts) (all []warning.
 				"Application %s again with its spec.database", v1alpha1.DatabaseName(provider), provider))
 	}
 	return all
+}
+
+// awaitsBackups reports whether the cutover must wait until the new database is backed up too. It never waits if the
+// service is already down.
+func (facts *Facts) awaitsBackups() bool { return facts.unprotected != nil && !facts.interrupted }
+
+// noBackups returns the problem that holds a cutover to the database of the target Application.
+func noBackups(app, target *v1alpha1.Application) *status.Error {
+	remedy := "Set spec.database.backup.enabled to true in Application " + target.Name
+	if original, restoredTo, isCopy := strings.Cut(target.Annotations[v1alpha1.AnnotationCopyOf], "@"); isCopy {
+		remedy = fmt.Sprintf("Prepare the copy with kubectl terdut restore -n %s %s --time %s --name %s --production",
+			app.Namespace, shellescape.Quote(original), shellescape.Quote(restoredTo), target.GetName())
+	}
+	problem := status.Stalled("", v1alpha1.ReasonCutoverWithoutBackups,
+		"the pods keep using their current database, because the new one is not backed up. %s. To cut over without "+
+			"backups, set spec.database.backup.enabled to false in Application %s", remedy, target.Name)
+	problem.After = status.PollInterval
+	return problem
 }
 
 // hasForeignPods reports whether the old database is used by a pod that stopping the processes does not terminate, such

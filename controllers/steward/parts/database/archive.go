@@ -32,19 +32,19 @@ var archiveName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})(\d*)(-\d+)?$`)
 // because a missing ObjectStore stops CloudNativePG from reconciling the Cluster, including failovers. Once added, the
 // plugin stays even if the ObjectStore is deleted.
 func HasArchive(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	return spec.Effective(app).BackupSchedule != "" && snap.Site.BackupStore != "" &&
+	return snap.BackupSchedule(app) != "" && snap.Site.BackupStore != "" &&
 		(snap.BackupStoreExists || snap.ClusterOrEmpty().Previous().Archiver() != nil)
 }
 
 // endOfBackupsWarning returns the warning that explains why the backup plugin is being removed from a database.
 func endOfBackupsWarning(app *v1alpha1.Application, archiver *cnpg.Plugin) warning.Warning {
-	if spec.Effective(app).BackupSchedule == "" {
+	if spec.BackupSchedule(app, true) == "" {
 		return warning.Pending(
 			"the database is no longer backed up. To continue the backups, set spec.database.backup.enabled to true")
 	}
 	return warning.Data(
-		"the database is no longer backed up, because the site setting backupStore is not set and ObjectStore %s no "+
-			"longer exists. Ask the platform team to restore the setting", archiver.Parameters.Store)
+		"the database is no longer backed up, because ObjectStore %s no longer exists. Ask the platform team to restore "+
+			"it and the site setting backupStore", archiver.Parameters.Store)
 }
 
 // isArchiveOfOriginal reports whether the Cluster is a copy, for example from a restored namespace backup, whose backup

@@ -70,7 +70,7 @@ func sourceOf(app *v1alpha1.Application, snap *live.Snapshot) Source {
 	case app.Spec.Suspended:
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonSuspended,
 			"restore drills do not run while the Application is suspended")
-	case spec.Effective(app).BackupSchedule == "":
+	case snap.BackupSchedule(app) == "":
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonInvalid,
 			"restore drills need backups. Set spec.database.backup.enabled to true, or remove spec.database.backup.drill")
 	case !snap.BackupStoreExists:

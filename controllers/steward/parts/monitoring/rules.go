@@ -64,12 +64,15 @@ func watchedParts(
 ) alerts.Parts {
 	parts := alerts.Parts{
 		Database:        snap.Manages(spec.Database(app)),
-		Backups:         database.HasArchive(app, snap),
 		Queue:           snap.Manages(spec.Queue(app)),
 		Cache:           snap.Manages(spec.Cache(app)),
 		DataLost:        cmp.Or(guard.LostDatabase(app, snap), guard.LostVolume(app, snap)) != nil,
 		BackupStoreLost: database.HasArchive(app, snap) && !snap.BackupStoreExists && snap.ArchiveDigest == "",
 	}
+	if database.HasArchive(app, snap) {
+		parts.BackupSchedule = snap.BackupSchedule(app)
+	}
+	parts.LacksBackups = lacksBackups(app, snap)
 	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
 	parts.DatabaseIsAwaited = isDatabaseAwaited(app, snap)
 	parts.FullDisk = database.FullDiskAlert(app, snap)
@@ -113,6 +116,15 @@ func watchedParts(
 		}
 	}
 	return parts
+}
+
+// lacksBackups reports whether the Application's database should be backed up, but has no archive at all.
+func lacksBackups(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	if !snap.ExpectsBackups() || app.Spec.Suspended {
+		return false
+	}
+	lacksStore := snap.Manages(spec.Database(app)) && snap.BackupSchedule(app) != "" && !database.HasArchive(app, snap)
+	return lacksStore || (snap.UsesDatabaseWithoutBackups && spec.TierHasBackups(app))
 }
 
 // drainingDeployments returns the names of the Deployments that may have no ready pod while an old pod terminates,

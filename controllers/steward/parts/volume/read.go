@@ -32,7 +32,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	if err := keepSettings(ctx, reader, app, snap); err != nil {
 		return err
 	}
-	backsUp := spec.VolumeBackupSchedule(app, snap.Site) != ""
+	backsUp := snap.VolumeBackupSchedule(app) != ""
 	restores := guard.RestoresVolume(app, snap)
 	if backsUp || restores {
 		if err := errors.Join(readStore(ctx, reader, app, snap), readLimitRanges(ctx, reader, app, snap)); err != nil {

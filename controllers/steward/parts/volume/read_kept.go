@@ -24,12 +24,13 @@ import (
 // value names still exists.
 //
 // A setting is easily omitted by accident during an upgrade of the operator, so omitting it does not stop the backups.
-// To stop them on purpose, the platform team also deletes the ObjectStore or the Secret.
+// To stop them on purpose, the platform team sets volumeBackupSecret to none, or deletes the ObjectStore or the
+// Secret.
 func keepSettings(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	schedule, _ := snap.Children[spec.VolumeBackupCronJob(app)].(*batchv1.CronJob)
 	lacksStore := reader.Site.BackupStore == ""
 	lacksSecret := reader.Site.VolumeBackupSecret == ""
-	if schedule == nil || reader.SiteUnknown || (!lacksStore && !lacksSecret) {
+	if schedule == nil || reader.SiteUnknown || reader.Site.NoVolumeBackups || (!lacksStore && !lacksSecret) {
 		return nil
 	}
 	template := &schedule.Spec.JobTemplate.Spec.Template

@@ -33,7 +33,7 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) 
 			volume.Ref)
 	case restoring != nil:
 		return "", restoring
-	case claim.Status.Phase == corev1.ClaimBound && spec.VolumeBackupSchedule(app, snap.Site) == "":
+	case claim.Status.Phase == corev1.ClaimBound && snap.VolumeBackupSchedule(app) == "":
 		return volume.String() + " is bound; it is not backed up", rep.ClaimGrowth(app, snap, volume, app.Spec.Volume.Storage)
 	case claim.Status.Phase == corev1.ClaimBound:
 		return volume.String() + " is bound", rep.ClaimGrowth(app, snap, volume, app.Spec.Volume.Storage)

@@ -100,7 +100,8 @@ func startClusterWithBackups(ctx context.Context) {
 	installDatabasesAndWriter(ctx)
 	cluster.InstallBackups(ctx)
 	installOperator(ctx, "--values=../testdata/isolation/values.yaml",
-		"--set=modules.steward.site.backupStore=backups,modules.steward.site.storageClass="+node.DiskClass)
+		"--set=modules.steward.site.backupStore=backups,modules.steward.site.volumeBackupSecret=none",
+		"--set=modules.steward.site.storageClass="+node.DiskClass)
 	Expect(cluster.Node.Uncordon(ctx, allNodes...)).To(Succeed())
 }
 

@@ -16,7 +16,7 @@ const (
 	ownImage    = "--set=image.repository=registry.example.com/terdut-operator"
 	olderValues = `
 modules:
-  steward: {enabled: true, site: {gateway: infra/public, backupStore: backups}}
+  steward: {enabled: true, site: {gateway: infra/public, backupStore: backups, volumeBackupSecret: none}}
   tend: {enabled: true}
 `
 	laterValues = `
@@ -63,7 +63,7 @@ func TestNotesNameDroppedValues(t *testing.T) {
 	notes, err = w.helm.Run(t.Context(), "get", "notes", release, "-n", w.system)
 	t.Logf("helm get notes, after a partial file has failed:\n%s", notes)
 	w.Expect(droppedIn(notes), err).To(ConsistOf(append(later, "image.repository", "modules.steward.enabled", "modules.tend.enabled",
-		"modules.steward.site.gateway", "modules.steward.site.backupStore")))
+		"modules.steward.site.gateway", "modules.steward.site.backupStore", "modules.steward.site.volumeBackupSecret")))
 
 	notes = w.notes(chart, ownImage)
 	history := w.runAdvice(notes, "history")

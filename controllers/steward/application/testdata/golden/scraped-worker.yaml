@@ -5,7 +5,7 @@ metadata:
   annotations:
     cnpg.io/hibernation: "off"
     platform.steward.sh/defaults: "3"
-    platform.steward.sh/deletion-policy: Delete
+    platform.steward.sh/deletion-policy: Retain
     platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/managed-by: terdut-operator
