@@ -27,8 +27,10 @@ var Kind = schema.GroupVersionKind{Group: "gateway.networking.k8s.io", Version: 
 type Route struct {
 	Namespace, Name string
 	Labels          map[string]string
-	Hostnames       []string
-	Gateway         types.NamespacedName
+	// Annotations are set on an HTTPRoute.
+	Annotations map[string]string
+	Hostnames   []string
+	Gateway     types.NamespacedName
 	// Section is the name of the Gateway listener to attach to. If it is empty, the route attaches to all listeners.
 	Section string
 	Paths   []Path
@@ -125,7 +127,8 @@ func Render(r *Route) runtime.ApplyConfiguration {
 		backend := reference{Kind: "Service", Name: p.Service, Port: p.Port, Weight: 1}
 		rules = append(rules, rule{Matches: []match{m}, Filters: filters, BackendRefs: []reference{backend}, Timeouts: limits})
 	}
-	return apply.Custom(Kind, metav1.ObjectMeta{Namespace: r.Namespace, Name: r.Name, Labels: r.Labels}, spec{
+	metadata := metav1.ObjectMeta{Namespace: r.Namespace, Name: r.Name, Labels: r.Labels, Annotations: r.Annotations}
+	return apply.Custom(Kind, metadata, spec{
 		ParentRefs: []reference{{
 			Group: Kind.Group, Kind: "Gateway", Namespace: r.Gateway.Namespace, Name: r.Gateway.Name, SectionName: r.Section,
 		}},

@@ -26,10 +26,10 @@ var siteFlags = map[string]struct {
 	changes []string
 }{
 	"gateway":               {"infra/public", []string{"Application shop: Ready, RouteReady, Stalled"}},
-	"gateway-listener":      {"https", []string{"HTTPRoute shop: content"}},
+	"gateway-listener":      {"https", nil},
 	"ingress-class":         {"traefik", nil},
-	"certificate-issuer":    {"letsencrypt", []string{"Ingress blog: annotations"}},
-	"ingress-annotation":    {"example.com/scheme=internal", []string{"Ingress blog: annotations"}},
+	"certificate-issuer":    {"letsencrypt", nil},
+	"ingress-annotation":    {"example.com/scheme=internal", nil},
 	"route-annotation-keys": {"login", []string{"Application blog: Ready, RouteReady, Stalled"}},
 	"peer": {allPeers(), []string{
 		"Application shop: NetworkReady, Ready, Stalled",
@@ -95,9 +95,6 @@ func TestSiteFlagRemoved(t *testing.T) {
 				r.runSiteSteps(t, restartWithoutFlags(name))
 				NewWithT(t).Expect(changesSince(before, r.fingerprints())).To(ConsistOf(row.changes))
 				NewWithT(t).Expect(r.writesAtRest()).To(BeEmpty())
-				if slices.Contains(row.changes, "Ingress blog: annotations") {
-					NewWithT(t).Expect(r.events).To(ContainElement(ContainSubstring("Warning SpecWarning: the Ingress will lose")))
-				}
 			})
 		})
 	})

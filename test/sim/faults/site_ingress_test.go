@@ -15,13 +15,15 @@ import (
 // alb. The second specifies alb explicitly, and the third specifies alb-internal.
 func TestDefaultIngressClassChanges(t *testing.T) {
 	const public = "kubernetes.io/ingress.class=alb,scheme=public"
+	// An annotation that the settings no longer contain stays.
+	const second = "kubernetes.io/ingress.class=alb,scheme=second"
 	changes := []struct{ name, class, annotations, onALB, onInternal string }{
 		{"the class is removed", "", public, public, ""},
 		{"the annotations change later", "", "scheme=other,new=1", public, ""},
-		{"the class returns", "alb", "scheme=second", "scheme=second", ""},
-		{"class and annotations change together", "traefik", "scheme=third,new=1", "scheme=second", ""},
-		{"a class in use becomes the default", "alb-internal", "scheme=internal", "scheme=second", "scheme=internal"},
-		{"both are removed", "", "", "scheme=second", "scheme=internal"},
+		{"the class returns", "alb", "scheme=second", second, ""},
+		{"class and annotations change together", "traefik", "scheme=third,new=1", second, ""},
+		{"a class in use becomes the default", "alb-internal", "scheme=internal", second, "scheme=internal"},
+		{"both are removed", "", "", second, "scheme=internal"},
 	}
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)

@@ -36,7 +36,7 @@ func CachedAnnotations(o metav1.Object) map[string]string {
 // than the configured one. cert-manager leaves the old certificate in place until the configured issuer provides a new
 // one, and does not renew it with the old issuer in the meantime.
 func issuerWarning(app *v1alpha1.Application, settings site.Settings, facts *Facts) warning.Warning {
-	wanted := certificateIssuer(app, settings)
+	wanted := certificateIssuer(app, settings, facts)
 	if wanted == "" || facts.CertificateIssuer == "" || facts.CertificateIssuer == wanted {
 		return warning.Warning{}
 	}

@@ -26,6 +26,8 @@ type Facts struct {
 	Ingress *networkingv1.Ingress
 	// Gateway is the Gateway and listener that the existing HTTPRoute is attached to.
 	Gateway route.Proxy
+	// HasOwnListener is true if the spec chose that listener.
+	HasOwnListener bool
 	// Filters are the filters that are present in every rule of the existing HTTPRoute.
 	Filters []route.Filter
 	// Record is the route state that is stored on the workload's Service. It is nil if there is none.
@@ -130,6 +132,7 @@ func load(
 	} else {
 		facts.HasHTTPRoute = true
 		facts.Gateway = cmp.Or(route.ProxiesOf(snap.Owned(ref))...)
+		facts.HasOwnListener = snap.Owned(ref).GetAnnotations()[annotationOwnListener] == "true"
 		facts.Filters = route.FiltersOf(snap.Owned(ref).(*unstructured.Unstructured))
 	}
 	if created := snap.Owned(ref).GetCreationTimestamp(); created.After(facts.Created) {

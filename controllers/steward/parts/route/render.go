@@ -40,13 +40,14 @@ func Render(
 	}
 	c := child.Child{Ref: kindOf(d.Proxy).Named(app.Name), After: []kinds.Ref{kinds.Service.Named(app.Name)}, SkipApply: d.Blocked}
 	if d.Proxy.IsIngress() {
-		ingress := renderIngress(app, snap, facts, d, config)
-		c.Object = ingress
-		c.Warnings = lossWarnings(app.Spec.Route, facts.Ingress, ingress)
+		c.Object = renderIngress(app, snap, facts, d, config)
 		// Recreate the Ingress when its class changes. Otherwise the address that the previous controller wrote to its
 		// status would make it look as if the new controller had accepted it.
 		c.Obsolete = d.Blocked == nil && cmp.Or(classOf(facts.Ingress), d.Proxy.IngressClass) != d.Proxy.IngressClass
 	} else {
+		if app.Spec.Route.Listener != "" {
+			config.Annotations = map[string]string{annotationOwnListener: "true"}
+		}
 		c.Object = route.Render(config)
 	}
 	c.Warnings = append(c.Warnings, d.Warnings...)
@@ -80,14 +81,15 @@ func renderIngress(
 ) *networkingv1ac.IngressApplyConfiguration {
 	class := d.Proxy.IngressClass
 	isSiteDefault := app.Spec.Route.IngressClass == ""
-	issuer := certificateIssuer(app, snap.Site)
+	issuer := certificateIssuer(app, snap.Site, facts)
 	// The spec already describes an HTTPRoute, so take these settings from the existing Ingress.
 	if d.KindWaits {
 		isSiteDefault = facts.Ingress.Annotations[annotationSiteDefault] == "true"
 		issuer = facts.Ingress.Annotations[annotationIssuer]
 	}
-	ingress := route.RenderIngress(config, class).WithAnnotations(withKeyList(d.Protection.annotations()))
-	ingress.WithAnnotations(siteAnnotations(&snap.Site, class, facts.Ingress))
+	ingress := route.RenderIngress(config, class).
+		WithAnnotations(siteAnnotations(&snap.Site, class, facts.Ingress)).
+		WithAnnotations(withKeyList(d.Protection.annotations()))
 	if isSiteDefault {
 		ingress.WithAnnotations(map[string]string{annotationSiteDefault: "true"})
 	} else if siteHadClass(&snap.Site, class, facts.Ingress) {
@@ -96,7 +98,7 @@ func renderIngress(
 	if issuer != "" {
 		ingress.WithAnnotations(map[string]string{annotationIssuer: issuer})
 	}
-	if facts.HasCertificate || issuer != "" {
+	if issuer != "" || hasTLS(app, snap, facts) {
 		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(config.Hostnames...).
 			WithSecretName(v1alpha1.CertificateSecretName(app.Name)))
 	}

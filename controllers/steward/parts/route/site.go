@@ -1,6 +1,7 @@
 package route
 
 import (
+	"maps"
 	"strings"
 
 	networkingv1 "k8s.io/api/networking/v1"
@@ -18,22 +19,26 @@ const (
 	// annotationSiteHadClass is "true" on an Ingress whose class is set in the Application's spec, if the site settings
 	// had a default ingress class at any time during the life of that Ingress.
 	annotationSiteHadClass = v1alpha1.Domain + "/site-had-class"
+	// annotationOwnListener is "true" on an HTTPRoute whose listener is set in the Application's spec. Any other
+	// listener came from the site settings, and stays if that setting is removed.
+	annotationOwnListener = v1alpha1.Domain + "/own-listener"
 )
 
 // siteAnnotations returns the annotations from the site settings that an Ingress of the given class should have. The
-// existing Ingress may be nil.
+// existing Ingress may be nil. It keeps the annotations that the settings no longer contain, because they may be all
+// that keeps it internal, and a setting is easily omitted by accident.
 //
-// These annotations are intended for the default ingress class, and could make an Ingress of another class publicly
-// reachable. If the site settings have or had a default class, an Ingress of another class therefore keeps only the
-// annotations that it already has.
+// The annotations are intended for the default ingress class, and could make an Ingress of another class publicly
+// reachable. If the site settings have or had a default class, an Ingress of another class therefore gains none.
 func siteAnnotations(settings *site.Settings, class string, existing *networkingv1.Ingress) map[string]string {
-	switch {
-	case class == settings.IngressClass, !siteHadClass(settings, class, existing):
-		return settings.IngressAnnotations
-	case class == classOf(existing):
-		return appliedSiteAnnotations(existing)
+	annotations := map[string]string{}
+	if class == classOf(existing) {
+		annotations = appliedSiteAnnotations(existing)
 	}
-	return nil
+	if class == settings.IngressClass || !siteHadClass(settings, class, existing) {
+		maps.Copy(annotations, settings.IngressAnnotations)
+	}
+	return annotations
 }
 
 // siteHadClass reports whether the site settings have a default ingress class. It also returns true if they had one

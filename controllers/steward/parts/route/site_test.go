@@ -28,7 +28,7 @@ site: {ingressAnnotations: {scheme: new}, ingressClass: %q}`
 		"it moves to the default":      {"traefik", "traefik", `{"scheme": "new", "platform.steward.sh/site-had-class": "true"}`},
 		"it moves to a third class":    {"internal", "traefik", `{"platform.steward.sh/site-had-class": "true"}`},
 	} {
-		f := newRouteFixture(t, "ingressClass: "+c.class, fmt.Sprintf(existing, c.siteClass))
+		f := newRouteFixture(t, "certificateIssuer: none, ingressClass: "+c.class, fmt.Sprintf(existing, c.siteClass))
 		f.Expect(f.Field("Ingress shop", "{.metadata.annotations}")).To(MatchJSON(c.want), name)
 	}
 }
@@ -40,11 +40,12 @@ func TestProbeOverHTTPIsReported(t *testing.T) {
 	f.Expect(f.Child("Ingress shop").Warnings).To(BeEmpty())
 }
 
-func TestLossOfSiteSettingsIsReported(t *testing.T) {
+func TestIngressKeepsWhatTheSiteGaveIt(t *testing.T) {
 	const existing = `route: {hasCertificate: %t, ingress: {
   metadata: {
     name: shop, annotations: {scheme: internal, of-others: a, cert-manager.io/cluster-issuer: acme},
-    managedFields: [{manager: terdut-operator, fieldsV1: {"f:metadata": {"f:annotations": {"f:scheme": {}, "f:cert-manager.io/cluster-issuer": {}}}}}]},
+    managedFields: [{manager: terdut-operator, fieldsV1: {"f:metadata": {"f:annotations": {"f:scheme": {}, "f:cert-manager.io/cluster-issuer": {}}},
+      "f:spec": {"f:tls": {}}}}]},
   spec: {ingressClassName: alb, tls: [{secretName: shop.route.tls}]}}}
 site: {%s}`
 	const (
@@ -54,15 +55,16 @@ site: {%s}`
 	for _, c := range []struct {
 		fields, site   string
 		hasCertificate bool
-		want           []any
+		want           string
 	}{
-		{"", issuer + ", " + annotation, true, nil},
-		{"", issuer, true, []any{ContainSubstring("will lose the annotations scheme from the site settings,")}},
-		{"", annotation, true, []any{ContainSubstring("may not be renewed")}},
-		{"", annotation, false, []any{ContainSubstring("will lose its certificate")}},
-		{"certificateIssuer: none", issuer + ", " + annotation, true, nil},
+		{"", issuer + ", " + annotation, true, "internal acme shop.route.tls"},
+		{"", "", false, "internal acme shop.route.tls"},
+		{"", "ingressAnnotations: {scheme: public}", true, "public acme shop.route.tls"},
+		{"certificateIssuer: none", issuer, true, "internal  shop.route.tls"},
+		{"certificateIssuer: none", issuer, false, "internal  "},
 	} {
 		f := newRouteFixture(t, "ingressClass: alb, "+c.fields, fmt.Sprintf(existing, c.hasCertificate, c.site))
-		f.Expect(f.Child("Ingress shop").Warnings).To(ConsistOf(c.want...), "%v", c)
+		const kept = `{.metadata.annotations.scheme} {.metadata.annotations.cert-manager\.io/cluster-issuer} {..secretName}`
+		f.Expect(f.Field("Ingress shop", kept)).To(Equal(c.want), "%v", c)
 	}
 }

@@ -90,7 +90,7 @@ func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 			ref, class).AtFirst()
 	}
 	message := fmt.Sprintf("%s of class %s has an address for %s", ref, class, hostnames(app))
-	switch issuer := certificateIssuer(app, snap.Site); {
+	switch issuer := certificateIssuer(app, snap.Site, facts); {
 	case facts.HasCertificate:
 		return fmt.Sprintf("%s, and its certificate is in Secret %s", message, secret), nil
 	case issuer != "" && snap.Network.Sandbox:

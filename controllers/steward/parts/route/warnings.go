@@ -1,66 +1,15 @@
 package route
 
 import (
-	"maps"
 	"slices"
-	"strings"
-
-	networkingv1 "k8s.io/api/networking/v1"
-	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
-
-// lossWarnings returns warnings if the next apply removes the certificate, the issuer, or annotations from the site
-// settings from an existing Ingress. The existing Ingress may be nil.
-func lossWarnings(
-	wanted *v1alpha1.Route, existing *networkingv1.Ingress, next *networkingv1ac.IngressApplyConfiguration,
-) (warnings []warning.Warning) {
-	if existing == nil {
-		return nil
-	}
-	isLost := func(key string) bool {
-		_, stays := next.Annotations[key]
-		_, exists := existing.Annotations[key]
-		return exists && !stays && apply.Owns(existing, "metadata", "annotations", key)
-	}
-	losesIssuer := isLost(annotationIssuer)
-	losesTLS := len(existing.Spec.TLS) > 0 && len(next.Spec.TLS) == 0
-	// No warning about the certificate is needed if the spec explicitly removes the issuer.
-	isIntended := wanted.CertificateIssuer == v1alpha1.NoCertificateIssuer && losesIssuer
-	switch {
-	case losesTLS && !isIntended:
-		warnings = append(warnings, warning.Data(
-			"the Ingress will lose its certificate, because it has no issuer and Secret %s does not exist. Set "+
-				"spec.route.certificateIssuer, or ask the platform team to set the site's certificateIssuer",
-			v1alpha1.CertificateSecretName(existing.Name)))
-	case losesIssuer && !isIntended:
-		warnings = append(warnings, warning.Data(
-			"the Ingress will lose its issuer, so its certificate will not cover new hostnames and may not be "+
-				"renewed. Set spec.route.certificateIssuer, or ask the platform team to set the site's "+
-				"certificateIssuer"))
-	}
-	ofTeam := teamAnnotations(existing)
-	lost := slices.DeleteFunc(slices.Sorted(maps.Keys(existing.Annotations)), func(key string) bool {
-		_, isOfTeam := ofTeam[key]
-		return isOfTeam || site.IsReservedAnnotation(key) || !isLost(key)
-	})
-	if len(lost) > 0 {
-		warnings = append(warnings, warning.Data(
-			"the Ingress will lose the annotations %s from the site settings, which may have kept it internal. If "+
-				"that is not intended, ask the platform team to restore the site's ingressAnnotations",
-			status.Shorten(strings.Join(lost, ", "))))
-	}
-	return warnings
-}
 
 // specWarnings returns a warning for each field of spec.route that has no effect on the given Gateway or ingress class.
 // It also warns about configurations that may not behave as the user expects.
