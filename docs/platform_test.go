@@ -25,12 +25,12 @@ func commandsOf(t *testing.T, text string, skippedBlocks int) (commands []string
 	return commands
 }
 
-func TestPlatformTakesFourteenCommands(t *testing.T) {
+func TestPlatformTakesFifteenCommands(t *testing.T) {
 	g := NewWithT(t)
 	firstStep, _, _ := strings.Cut(read(t, "docs/start/production.md"), "\n## Second step")
 	// Skip the first code block, which installs the third-party dependencies.
-	g.Expect(commandsOf(t, firstStep, 1)).To(HaveLen(14))
-	g.Expect(firstStep).To(ContainSubstring("takes 14 commands"))
+	g.Expect(commandsOf(t, firstStep, 1)).To(HaveLen(15))
+	g.Expect(firstStep).To(ContainSubstring("takes 15 commands"))
 }
 
 func TestLocalClusterTakesNineCommands(t *testing.T) {
