@@ -49,7 +49,7 @@ func (r *Result) recheckAfter(delay time.Duration) {
 func Paths(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, contested []string) Result {
 	var out Result
 	current := CurrentPaths(snap)
-	wanted := wantedPaths(running)
+	wanted := wantedPaths(snap, running)
 	all := slices.Clone(wanted)
 	for _, path := range current {
 		if !hasPrefix(all, path.Prefix) {
@@ -121,7 +121,7 @@ func processOf(running []spec.Process, path route.Path) spec.Process {
 // AnyTurnsBack reports whether any path of the route is moving back to the port of the old pods, because an unfinished
 // rollout is about to be undone.
 func AnyTurnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) bool {
-	wanted := wantedPaths(running)
+	wanted := wantedPaths(snap, running)
 	return slices.ContainsFunc(CurrentPaths(snap), func(from route.Path) bool {
 		to := lookup(wanted, from.Prefix)
 		return from != to && turnsBack(app, snap, choice, from, to)
@@ -153,7 +153,7 @@ func PathOf(p spec.Process) string {
 //
 // While the processes are held at an earlier revision, a worker of that revision and a new worker that has not started
 // yet may declare the same prefix. The worker of the earlier revision then keeps the prefix.
-func wantedPaths(running []spec.Process) (paths []route.Path) {
+func wantedPaths(snap *live.Snapshot, running []spec.Process) (paths []route.Path) {
 	for _, p := range running {
 		prefix := PathOf(p)
 		ports := spec.PortsOf(p)
@@ -164,7 +164,7 @@ func wantedPaths(running []spec.Process) (paths []route.Path) {
 		if p.Earlier == nil && slices.ContainsFunc(running, isHeld) {
 			continue
 		}
-		paths = append(paths, route.Path{Prefix: prefix, Service: p.Name, Port: ports[0].ContainerPort})
+		paths = append(paths, route.Path{Prefix: prefix, Service: p.Name, Port: RoutePort(snap, p.Name, ports).ContainerPort})
 	}
 	return paths
 }
@@ -226,7 +226,8 @@ func turnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	}
 	d := existing.Deployment
 	ports := declaredPorts(d)
-	return len(ports) > 0 && ports[0].ContainerPort == from.Port && isAtLeastHalf(d, d.Status.ReadyReplicas-d.Status.UpdatedReplicas)
+	isOnNewPort := len(ports) > 0 && RoutePort(snap, to.Service, ports).ContainerPort == from.Port
+	return isOnNewPort && isAtLeastHalf(d, d.Status.ReadyReplicas-d.Status.UpdatedReplicas)
 }
 
 // isAtLeastHalf reports whether a pod count, taken from the status of a Deployment, is positive and at least half of

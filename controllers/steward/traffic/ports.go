@@ -56,6 +56,15 @@ func RoutedPorts(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process)
 	})
 }
 
+// RoutePort returns the port to which the route should send the requests for a process. That is the first of the given
+// ports, which must not be empty. A first port named metrics is skipped, unless a route already leads to it.
+func RoutePort(snap *live.Snapshot, process string, ports []v1alpha1.Port) v1alpha1.Port {
+	if len(ports) > 1 && ports[0].Name == "metrics" && !isRouted(snap, process, ports[0].ContainerPort) {
+		return ports[1]
+	}
+	return ports[0]
+}
+
 func isRouted(snap *live.Snapshot, service string, port int32) bool {
 	return slices.ContainsFunc(slices.Concat(snap.Routes...), func(path route.Path) bool {
 		return path.Service == service && path.Port == port

@@ -50,6 +50,11 @@ func routeScenarios() []scenario {
 		r.startOperator()
 		return nil
 	})
+	// The second version has its own login, and needs no filter.
+	withOwnLogin := start.and(
+		applyRouted("shop", byGateway+", "+filter("login")),
+		patch(shopApplication, "spec: {workload: {image: 'example.com/shop:2'}, route: {filters: null}}"),
+	)
 	return []scenario{
 		{
 			name:   "route-changes-its-kind",
@@ -83,7 +88,8 @@ func routeScenarios() []scenario {
 			before: start.and(applyRouted("shop", "ingressClass: traefik")),
 			steps: steps{
 				apply(tenantApplicationYAML, webSpec),
-				expectMessage("RouteReady", "another namespace also has a route for a.example.com"),
+				expectCondition("Application payments/api", "Stalled", "True RouteNotAccepted"),
+				expectAbsent("Ingress payments/api", "HTTPRoute payments/api"),
 				remove("Application payments/api"), expectMessageWithout("RouteReady", "also has a route"),
 				applyRouted("twin", "ingressClass: misspelt"), expectMessageWithout("RouteReady", "also has a route"),
 				applyRouted("twin", "gateway: {name: public}"),
@@ -114,6 +120,19 @@ func routeScenarios() []scenario {
 			expectReady(shopApplication), expectMessage("RouteReady", "cannot verify spec.route.annotations"),
 			expectMessageWithout("RouteReady", "warning"),
 		}},
+		{name: "rollback-brings-the-login-back", before: withOwnLogin, steps: steps{
+			expectField(shopHTTPRoute, filters, ""),
+			rollBack(1), expectRolledBack(), expectField(shopHTTPRoute, filters, "login"),
+			cancelRollback(), expectReady(shopApplication), expectField(shopHTTPRoute, filters, ""),
+		}},
+		{name: "revert-brings-the-login-back", before: withOwnLogin, steps: steps{
+			release("1"), expectReady(shopApplication), expectField(shopHTTPRoute, filters, "login"),
+			patch("Service platform/shop", "metadata: {annotations: {platform.steward.sh/route: null}}"),
+			expectField(shopHTTPRoute, filters, ""),
+		}},
+		{name: "rollback-stacks-no-logins", before: withOwnLogin.and(patchRoute(filter("sso"))), steps: steps{
+			rollBack(1), expectRolledBack(), expectField(shopHTTPRoute, filters, "sso"),
+		}},
 		{
 			name:   "kept-filter-ends-without-its-release",
 			before: start.and(applyRouted("shop", byGateway+", "+filter("login"))),
@@ -121,7 +140,7 @@ func routeScenarios() []scenario {
 				patch(shopApplication, "spec: {workload: {image: 'example.com/shop:broken'}, route: {filters: null}}"),
 				rollBack(1), expectRolledBack(), expectField(shopHTTPRoute, filters, "login"),
 				expectMessage("RouteReady", "restore Middleware login too"),
-				release("1"), expectReady(shopApplication), expectField(shopHTTPRoute, filters, ""),
+				release("3"), expectReady(shopApplication), expectField(shopHTTPRoute, filters, ""),
 				expectEvent("the route loses Middleware login, although the release of revision 2 has not succeeded"),
 			},
 		},

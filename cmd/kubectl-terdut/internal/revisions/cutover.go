@@ -27,7 +27,7 @@ func (r *Revisions) planCutover(ctx context.Context, c client.Reader, to int64, 
 	}
 	target := r.databaseSecret(to)
 	named := spec.WorkloadOf(r.app).DatabaseSecret()
-	rollback := Rollback{To: to, Protection: r.keptProtection(ctx, c)}
+	rollback := Rollback{To: to, Protection: r.keptProtection(ctx, c, to)}
 	switch {
 	case spec.IsCutover(current, target):
 		if !chosen && revision.RollbackOf(r.app) != r.requestFor(to) {

@@ -23,8 +23,7 @@ func (r *Revisions) Describe(rollback Rollback) string {
 	}
 	lines = append(lines, r.effects(rollback.To)...)
 	if r.app.Spec.Route != nil {
-		lines = append(lines, "The route is not rolled back, so filters, annotations and paths that were removed "+
-			"from it are not restored.")
+		lines = append(lines, "The route is not rolled back, so hostnames and paths that were removed from it are not restored.")
 	}
 	if rollback.Protection != "" {
 		lines = append(lines, rollback.Protection)

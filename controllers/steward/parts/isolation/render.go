@@ -137,7 +137,7 @@ func isolatedProcesses(app *v1alpha1.Application, snap *live.Snapshot, running [
 			members: spec.Selector(p.Label),
 			rules:   []*child.IngressRule{own, child.Admit(allowedPeers(app), ports...)},
 			sitePorts: map[site.Role][]intstr.IntOrString{
-				site.RoleGateway: withTargets(routedPort(app, p), traffic.RoutedPorts(app, snap, p)),
+				site.RoleGateway: withTargets(routedPort(app, snap, p), traffic.RoutedPorts(app, snap, p)),
 			},
 		}
 		// A worker's policy admits Prometheus only if that peer is configured. No alert depends on the metrics of a
@@ -196,12 +196,12 @@ func byNameAndNumber(ports ...v1alpha1.Port) (all []intstr.IntOrString) {
 
 // routedPort returns the name and number of the port to which the route should send a process's requests. It returns
 // nil if the route does not lead to the process.
-func routedPort(app *v1alpha1.Application, p spec.Process) []intstr.IntOrString {
+func routedPort(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []intstr.IntOrString {
 	ports := spec.PortsOf(p)
 	if app.Spec.Route == nil || len(ports) == 0 || traffic.PathOf(p) == "" {
 		return nil
 	}
-	return byNameAndNumber(ports[0])
+	return byNameAndNumber(traffic.RoutePort(snap, p.Name, ports))
 }
 
 // scrapedPort returns the name and number of the port from which Prometheus scrapes a process's metrics. It returns nil

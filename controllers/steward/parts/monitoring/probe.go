@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
@@ -58,7 +59,7 @@ func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 		return nil
 	}
 	scheme, _, _ := strings.Cut(address, ":")
-	request := healthPath(running)
+	request := healthPath(snap, running)
 	// If the health check path is outside the route's prefix, another Application may serve it. Probe the prefix itself
 	// in that case.
 	if prefix := spec.RoutePath(app); !isBelow(prefix, request) {
@@ -118,13 +119,14 @@ func probedHosts(app *v1alpha1.Application, snap *live.Snapshot) (hosts []string
 
 // healthPath returns the path of the workload's first HTTP health check that targets the port to which the route sends
 // requests. It returns "/" if there is no such health check.
-func healthPath(running []spec.Process) string {
+func healthPath(snap *live.Snapshot, running []spec.Process) string {
 	workload := running[0]
 	ports := spec.PortsOf(workload)
 	if len(ports) == 0 {
 		return "/"
 	}
-	routed := []intstr.IntOrString{intstr.FromInt32(ports[0].ContainerPort), intstr.FromString(ports[0].Name)}
+	port := traffic.RoutePort(snap, workload.Name, ports)
+	routed := []intstr.IntOrString{intstr.FromInt32(port.ContainerPort), intstr.FromString(port.Name)}
 	for _, check := range readinessProbes(workload) {
 		if check != nil && check.HTTPGet != nil && slices.Contains(routed, ptr.Deref(check.HTTPGet.Port, intstr.IntOrString{})) {
 			return cmp.Or(ptr.Deref(check.HTTPGet.Path, ""), "/")

@@ -92,6 +92,8 @@ func Decide(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	awaited := d.decidePaths(app, snap, choice, running, facts)
 	d.decideProtection(app, snap, choice, had, awaited != nil && !snap.Settled)
 	d.explainProtection(choice.Wanted.Number, awaited)
+	d.recordServed(app, snap, choice, had)
+	d.restoreForRollback(app, snap, choice, had)
 	d.decideKind(facts)
 	d.checkKeptAnnotations(snap, facts)
 	d.Stored = d.Record
@@ -182,7 +184,7 @@ func (d *Decision) checkKeptAnnotations(snap *live.Snapshot, facts *Facts) {
 	existing := teamAnnotations(facts.Ingress)
 	for _, s := range d.Protection {
 		value, exists := existing[s.Key]
-		if s.IsKept && s.Key != "" && !snap.Site.PermitsAnnotation(s.Key) && (!exists || value != s.Value) {
+		if (s.IsKept || s.IsRestored) && s.Key != "" && !snap.Site.PermitsAnnotation(s.Key) && (!exists || value != s.Value) {
 			d.Blocked = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
 				"the route must keep the removed annotation %q for now, but the site settings do not permit it. "+
 					"Revert the manifest to the running revision, or ask the platform team to permit the annotation",

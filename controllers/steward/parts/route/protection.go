@@ -24,6 +24,8 @@ type Safeguard struct {
 	Value  string       `json:"value,omitempty"`
 	// IsKept is true if the safeguard has been removed from the spec but is still kept on the route.
 	IsKept bool `json:"kept,omitempty"`
+	// IsRestored is true if the safeguard is on the route only for the pods of a rollback.
+	IsRestored bool `json:"restored,omitempty"`
 	// Until is set if the edit that removed the safeguard also started a release. It is the revision number of that
 	// release, and the safeguard is tracked until the release has finished. It is 0 if no such release is pending.
 	Until int64 `json:"until,omitempty"`
@@ -147,6 +149,9 @@ func (d *Decision) decideProtection(
 		return pending(s.Until) == 0 || slices.Contains(wanted.filters(), s.Filter)
 	})
 	for i, s := range had.Protection {
+		if s.IsRestored {
+			continue
+		}
 		inSpec := wanted.find(s)
 		isRemoved := inSpec == nil
 		// If the edit also adds a filter, treat that filter as a replacement and do not keep the removed safeguard for
@@ -210,7 +215,7 @@ func (d *Decision) earlyEndWarning(
 	var lost Protection
 	var unserved int64
 	for _, s := range had.Protection {
-		if d.Stored.Protection.find(s) != nil || d.Ended.find(s) != nil {
+		if s.IsRestored || d.Stored.Protection.find(s) != nil || d.Ended.find(s) != nil {
 			continue
 		}
 		isGivenUp := s.Until != 0 && s.Until != choice.Wanted.Number && !history.Find(s.Until).HasServed()

@@ -30,10 +30,18 @@ func readOtherRoutes(ctx context.Context, reader *live.Reader, app *v1alpha1.App
 		if err != nil {
 			return err
 		}
+		var served []string
+		for _, own := range nearby {
+			if own.GetName() == app.Name {
+				served = append(served, route.BackendPrefixes(own)...)
+			}
+		}
 		nearby = slices.DeleteFunc(nearby, func(other client.Object) bool { return other.GetName() == app.Name })
 		elsewhere := slices.DeleteFunc(everywhere, func(other client.Object) bool { return other.GetNamespace() == app.Namespace })
 		for _, other := range slices.Concat(nearby, elsewhere) {
-			facts.OtherRoutes = append(facts.OtherRoutes, describeOtherRoute(app, hostname, other))
+			described := describeOtherRoute(app, hostname, other)
+			described.OwnPrefixes = served
+			facts.OtherRoutes = append(facts.OtherRoutes, described)
 		}
 
 		others := &v1alpha1.ApplicationList{}

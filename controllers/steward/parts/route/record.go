@@ -35,6 +35,10 @@ type Record struct {
 	// that release is in progress. Such changes take effect immediately and cause a warning. Annotation values are not
 	// stored.
 	Ended Protection `json:"ended,omitempty"`
+	// Served maps a revision's number to the protection with which it last served. Revisions without any are omitted.
+	Served map[int64]Protection `json:"served,omitempty"`
+	// RestoredFor is the number of the revision whose protection a rollback has brought back, or 0.
+	RestoredFor int64 `json:"restoredFor,omitempty"`
 }
 
 // parseRecord decodes a Record from the value of its annotation. It returns nil if the value is empty or malformed.
@@ -60,7 +64,7 @@ func KeptForRelease(service *corev1.Service) Protection {
 // text encodes the record as the value of its annotation. It returns an empty string if the record contains neither
 // paths nor protection.
 func (r *Record) text() string {
-	if len(r.Paths) == 0 && len(r.Protection) == 0 {
+	if len(r.Paths) == 0 && len(r.Protection) == 0 && len(r.Served) == 0 {
 		return ""
 	}
 	// A Record contains only types that can always be marshaled.

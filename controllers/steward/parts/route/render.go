@@ -51,7 +51,7 @@ func Render(
 		c.Object = route.Render(config)
 	}
 	c.Warnings = append(c.Warnings, d.Warnings...)
-	c.Warnings = append(c.Warnings, metricsWarnings(running)...)
+	c.Warnings = append(c.Warnings, metricsWarnings(snap, running)...)
 	if !d.KindWaits {
 		c.Warnings = append(c.Warnings, specWarnings(app, snap, facts, d.Proxy)...)
 	}

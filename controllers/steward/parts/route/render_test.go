@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	paths "git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
@@ -160,6 +161,9 @@ func TestRouteToTheMetricsPortWarns(t *testing.T) {
 	f.Expect(f.Child("HTTPRoute shop").Warnings).To(BeEmpty())
 
 	f.Edit("{workload: {" + metricsFirst + "}, workers: [{name: api, path: /api, " + metricsFirst + "}]}")
+	f.Expect(f.Child("HTTPRoute shop").Warnings).To(BeEmpty())
+
+	f.Snap.Routes = [][]paths.Path{{{Prefix: "/", Service: "shop", Port: 9090}, {Prefix: "/api", Service: "shop-api", Port: 9090}}}
 	f.Expect(f.Child("HTTPRoute shop").Warnings).To(ConsistOf(
 		ContainSubstring("the port named metrics (9090), because it is the first port of spec.workload."),
 		ContainSubstring("spec.workers[api].")))

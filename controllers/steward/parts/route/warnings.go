@@ -49,9 +49,12 @@ func specWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, 
 
 // metricsWarnings returns a warning for each process in the spec whose path leads to a port named "metrics", because
 // the route then publishes the metrics.
-func metricsWarnings(running []spec.Process) (warnings []warning.Warning) {
+func metricsWarnings(snap *live.Snapshot, running []spec.Process) (warnings []warning.Warning) {
 	for _, p := range running {
-		if p.Workload != nil && len(p.Ports) > 0 && p.Ports[0].Name == "metrics" && traffic.PathOf(p) != "" {
+		if p.Workload == nil || len(p.Ports) == 0 || traffic.PathOf(p) == "" {
+			continue
+		}
+		if traffic.RoutePort(snap, p.Name, spec.PortsOf(p)).Name == "metrics" {
 			warnings = append(warnings, warning.Mistake(
 				"the route publishes the port named metrics (%d), because it is the first port of spec.%s. List the "+
 					"port that serves requests first, or rename this port", p.Ports[0].ContainerPort, p.Field))
