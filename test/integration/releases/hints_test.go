@@ -4,6 +4,7 @@ package releases_test
 
 import (
 	"slices"
+	"strings"
 
 	. "github.com/onsi/gomega"
 	eventsv1 "k8s.io/api/events/v1"
@@ -14,6 +15,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
+
+// newHint begins a hint that no fixture has stored, and that the upgrade therefore reports once.
+const newHint = "the cache evicts any key when it is full"
 
 // removePhases removes status.phase from each Application that has warnings, before the operator starts. This forces
 // the operator to update those statuses, even if the wording of the warnings has not changed.
@@ -62,6 +66,7 @@ func (u upgrade) rewordedHintsAreReportedOnce() {
 			u.Expect(reported).NotTo(ContainElement(event.Note), "%s repeats an Event", key)
 			reported = append(reported, event.Note)
 		}
+		reported = slices.DeleteFunc(reported, func(note string) bool { return strings.HasPrefix(note, newHint) })
 		u.Expect(len(reported)).To(BeNumerically("<=", len(reworded)),
 			"%s reported %q, but only these hints were reworded: %q", key, reported, reworded)
 		totalReworded += len(reworded)

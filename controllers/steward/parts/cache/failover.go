@@ -35,6 +35,7 @@ type ExistingFailover = kinds.Object[ExistingFailoverSpec, struct{}]
 type ExistingFailoverSpec struct {
 	Redis struct {
 		Image    string                              `json:"image"`
+		Command  []string                            `json:"command"`
 		Affinity corev1ac.AffinityApplyConfiguration `json:"affinity"`
 	} `json:"redis"`
 }
@@ -76,7 +77,7 @@ func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	image, replace := chooseFailoverImage(app, snap, facts)
 	metadata := failoverMeta(app, snap, facts, image)
 	maps.Copy(metadata.Annotations, placementAnnotations(placement))
-	desired := newFailoverSpec(app, snap, image, placement)
+	desired := newFailoverSpec(app, snap, facts, image, placement)
 	desired.Redis.Affinity = serverAffinity(app, facts.Failover)
 	failover := child.Custom(app, spec.Cache(app).Ref, metadata, desired)
 
@@ -91,7 +92,9 @@ func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	return failover
 }
 
-func newFailoverSpec(app *v1alpha1.Application, snap *live.Snapshot, image string, placement site.Placement) failoverSpec {
+func newFailoverSpec(
+	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, image string, placement site.Placement,
+) failoverSpec {
 	cache := app.Spec.Cache
 	common := failoverPods{
 		Placement:       placement,
@@ -110,7 +113,7 @@ func newFailoverSpec(app *v1alpha1.Application, snap *live.Snapshot, image strin
 	desired.Redis.Resources = child.FixedResources(spec.Sizes[cache.Size].Memory)
 	// Pass the options on the command line. The Redis operator applies customConfig only after the server has started,
 	// which is too late for loading the append-only file.
-	desired.Redis.Command = append([]string{"valkey-server", "/redis/redis.conf"}, serverOptions(cache)...)
+	desired.Redis.Command = append([]string{"valkey-server", "/redis/redis.conf"}, serverOptions(cache, facts)...)
 	// A terminating master waits 31 seconds for a replica to take over, so it needs a longer grace period than the
 	// default.
 	desired.Redis.GracePeriod = 60

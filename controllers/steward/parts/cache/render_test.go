@@ -42,8 +42,8 @@ func TestFailoverNamesItsOperator(t *testing.T) {
 func TestMemoryAndStorage(t *testing.T) {
 	const persistent = " --dir /data --appendonly yes"
 	for fields, want := range map[string]string{
-		"size: small":  "--maxmemory 402653184 --maxmemory-policy allkeys-lru",
-		"size: medium": "--maxmemory 1610612736 --maxmemory-policy allkeys-lru",
+		"size: small":  "--maxmemory 402653184 --maxmemory-policy volatile-lru",
+		"size: medium": "--maxmemory 1610612736 --maxmemory-policy volatile-lru",
 		"storage: 1Gi": "--maxmemory 402653184 --maxmemory-policy noeviction" + persistent,
 		"storage: 1Gi, evictionPolicy: allkeys-lru": "--maxmemory 402653184 --maxmemory-policy allkeys-lru" + persistent,
 	} {
@@ -78,4 +78,16 @@ func TestCacheWaitsForItsPassword(t *testing.T) {
 	f := stewardtest.New(t, "cache: {}")
 	f.NoSecret("shop-cache")
 	f.Expect(f.Child(singleCache).SkipApply).To(MatchError("Progressing: the password of the cache is being created"))
+}
+
+func TestRunningCacheKeepsItsEvictionPolicy(t *testing.T) {
+	for child, block := range map[string]string{"Deployment shop-cache": "", "RedisFailover shop-cache": "highAvailability: true, "} {
+		f := stewardtest.New(t, "cache: {"+block+"evictionPolicy: allkeys-lru}")
+		f.Applied()
+		f.App.Spec.Cache.EvictionPolicy = ""
+		f.Expect(f.YAML(f.Child(child).Object)).To(ContainSubstring("allkeys-lru"))
+		f.Expect(f.Child(child).Warnings).To(ContainElement(ContainSubstring("evicts any key")))
+		f.Edit("cache: {evictionPolicy: volatile-lru}")
+		f.Expect(f.YAML(f.Child(child).Object)).To(ContainSubstring("volatile-lru"))
+	}
 }

@@ -78,7 +78,7 @@ func watchedParts(
 	parts.FullDisk = database.FullDiskAlert(app, snap)
 	parts.FailoverGrace = backup.FailoverGrace(snap)
 	parts.Drill = drill.Alerts(app)
-	if parts.Cache && cache.EvictionPolicy(app.Spec.Cache) == cache.NoEviction {
+	if parts.Cache && cache.DefaultedPolicy(app.Spec.Cache) == cache.NoEviction {
 		parts.CacheCapacity = cache.Capacity(app.Spec.Cache)
 	}
 	cacheVolumes := spec.CacheVolumes(app)

@@ -201,7 +201,7 @@ spec:
         - --maxmemory
         - "402653184"
         - --maxmemory-policy
-        - allkeys-lru
+        - volatile-lru
         env:
         - name: PASSWORD
           valueFrom:

@@ -142,7 +142,7 @@ spec:
         - --maxmemory
         - "402653184"
         - --maxmemory-policy
-        - allkeys-lru
+        - volatile-lru
         env:
         - name: PASSWORD
           valueFrom:
