@@ -39,7 +39,7 @@ data_services() {
     /^  (database|cache|queue|volume):/ { sub(":", "", $1); print "the " $1 " of " name }'
 }
 
-# Requires a confirmation for a tag that was never released, or that is older than the tag in production.
+# Requires a confirmation for a tag that was never released, or that lacks the commit in production, such as a hotfix.
 check_tag() {
   [ "$(git rev-parse --is-shallow-repository)" = false ] || git fetch --quiet --unshallow origin
   if [ -z "$(git log -1 --format=%h -S"newTag: \"$tag\"" -- staging/kustomization.yaml "$file")" ]; then
@@ -50,8 +50,9 @@ check_tag() {
       fail "$tag is not the full hash of a commit: check the tag, and push and fetch the hotfix's branch"
   fi
   current=$(sed -n "$image s/.*newTag: \"\([^\"]*\)\".*/\1/p" "$file")
-  if [ -z "$rollback" ] && [ "$tag" != "$current" ] && git merge-base --is-ancestor "$tag" "$current" 2>/dev/null; then
-    fail "$tag is older than $current, which is in $stage. If you intend to go back, add --rollback."
+  if [ -z "$rollback" ] && [ "$current" != unreleased ] && ! git merge-base --is-ancestor "$current" "$tag" 2>/dev/null; then
+    fail "$tag does not contain $current, which is in $stage. If that is a hotfix, merge it first." \
+      "If you intend to go back, or have squashed the hotfix, add --rollback."
   fi
 }
 

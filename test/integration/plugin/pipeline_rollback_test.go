@@ -182,6 +182,10 @@ func TestPipelineHotfix(t *testing.T) {
 	p.Expect(p.promote(fix, "keep-manifests")).To(Succeed())
 	p.Expect(p.deployment("production", "shop", `{..env[?(@.name=="PAYMENTS")].value}`)).To(Equal("paused"))
 
+	t.Log("a commit that lacks the hotfix is rejected")
+	p.Expect(p.promote(p.staged("echo later >later.txt\n" + usePostgres17))).To(MatchError(ContainSubstring("merge it first")))
+	p.expectRelease(fix, "17 mail")
+
 	t.Log("a later release can be rolled back to the hotfix")
 	merged := p.staged("git merge --no-edit hotfix\n" + usePostgres17)
 	p.Expect(p.promote(merged)).To(Succeed())
