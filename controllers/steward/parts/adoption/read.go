@@ -1,6 +1,7 @@
 package adoption
 
 import (
+	"cmp"
 	"context"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -35,10 +36,9 @@ func readAdoptee(
 	}
 	for _, ref := range workloadNeeds(app, snap) {
 		if taken, readErr := foreignObject(ctx, reader, app, ref); taken != nil || readErr != nil {
+			advice := cmp.Or(adviceForData(ref), "Change the old pods to use an object with a different name, and then delete "+ref.String())
 			return old, status.Conflict("", v1alpha1.ReasonNameConflict,
-				"the adoption is blocked because %s belongs to another owner. Change the old pods to use an object "+
-					"with a different name, and then delete %[1]s",
-				ref), readErr
+				"the adoption is blocked because %s belongs to another owner. %s", ref, advice), readErr
 		}
 	}
 	return old, nil, nil
