@@ -91,8 +91,7 @@ spec:
                   deletionPolicy:
                     description: |-
                       deletionPolicy determines whether the cache's storage is kept or deleted when you remove this block or delete the
-                      Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
-                      never turns Retain into Delete for existing storage.
+                      Application. Defaults to Retain.
                     enum:
                     - Retain
                     - Delete
@@ -101,7 +100,7 @@ spec:
                     description: |-
                       evictionPolicy determines which keys are evicted when the cache is full: any key (allkeys-lru), only keys with an
                       expiry (volatile-lru), or none (noeviction). Job queues need noeviction. Defaults to noeviction if storage is
-                      set, and to allkeys-lru otherwise.
+                      set, and to volatile-lru otherwise. A running cache keeps allkeys-lru until you set another policy.
                     enum:
                     - allkeys-lru
                     - volatile-lru
@@ -249,7 +248,8 @@ spec:
                       enabled:
                         description: |-
                           enabled turns database backups on or off. Defaults to true in the critical and standard tiers. In the development
-                          tier, it defaults to true only if schedule is set. Turning backups on or off restarts the database.
+                          tier, it defaults to true only if schedule is set or the database is already backed up. Turning backups on or off
+                          restarts the database.
                         type: boolean
                       schedule:
                         description: schedule is the cron schedule of the full backups.
@@ -272,8 +272,7 @@ spec:
                   deletionPolicy:
                     description: |-
                       deletionPolicy determines whether the database is kept or deleted when you remove this block or delete the
-                      Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
-                      never turns Retain into Delete for an existing database.
+                      Application. Defaults to Retain.
                     enum:
                     - Retain
                     - Delete
@@ -2163,8 +2162,7 @@ spec:
                   deletionPolicy:
                     description: |-
                       deletionPolicy determines whether the queue is kept or deleted when you remove this block or delete the
-                      Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
-                      never turns Retain into Delete for an existing queue.
+                      Application. Defaults to Retain.
                     enum:
                     - Retain
                     - Delete
@@ -2446,7 +2444,7 @@ spec:
                         description: |-
                           enabled turns volume backups on or off. Defaults to true if this backup block is present. Without the block,
                           volumes are backed up in the critical and standard tiers, provided that the operator's site settings enable
-                          volume backups.
+                          volume backups. Existing backups continue in every tier.
                         type: boolean
                       keep:
                         description: keep is the number of volume snapshots to keep
@@ -2476,8 +2474,7 @@ spec:
                   deletionPolicy:
                     description: |-
                       deletionPolicy determines whether the volume is kept or deleted when you remove this block or delete the
-                      Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
-                      never turns Retain into Delete for an existing volume.
+                      Application. Defaults to Retain.
                     enum:
                     - Retain
                     - Delete
@@ -2490,8 +2487,8 @@ spec:
                       type: string
                     description: |-
                       paths maps directories on the volume to their mount paths, such as {uploads: /app/uploads}. You can change a
-                      mount path without losing files. The key is the name of the directory, so renaming a key mounts a different
-                      directory.
+                      mount path without losing files. The key is the name of the directory, so you cannot give a mount path
+                      another key in a single edit.
                     maxProperties: 16
                     minProperties: 1
                     type: object
@@ -2501,6 +2498,11 @@ spec:
                       rule: self.all(k, k.matches('^[A-Za-z0-9][-A-Za-z0-9_.]{0,62}$')
                         && self[k].startsWith('/') && self.exists_one(l, self[l] ==
                         self[k]))
+                    - message: a mount path has a different key, so the service would
+                        lose sight of its files. Keep the key, which names the directory
+                        on the volume. To switch directories, change the mount path
+                        first, and add the new key in a second edit
+                      rule: self.all(k, oldSelf.all(o, o == k || oldSelf[o] != self[k]))
                   restore:
                     description: |-
                       restore fills a new volume from a backup before any pod starts. It does not change a volume that has already
@@ -3511,6 +3513,12 @@ spec:
                       && self.sidecars.exists(s, has(s.ports) && size(s.ports) > 0)
                       || !has(self.path) && (!has(self.healthCheck) || has(self.healthCheck.port)
                       || has(self.healthCheck.command))
+                  - message: 'replicas: 0 does not stop the worker while its scaling
+                      is set. To stop it, remove scaling too. Otherwise remove replicas'
+                    optionalOldSelf: true
+                    rule: '!has(self.scaling) || self.?replicas.orValue(1) != 0 ||
+                      oldSelf.hasValue() && has(oldSelf.value().scaling) && oldSelf.value().?replicas.orValue(1)
+                      == 0'
                 maxItems: 15
                 type: array
                 x-kubernetes-list-map-keys:
@@ -4761,6 +4769,12 @@ spec:
                 or choose another tier
               rule: self.tier != 'critical' || !has(self.database) || !has(self.database.backup)
                 || !has(self.database.backup.enabled) || self.database.backup.enabled
+            - message: 'workload.replicas: 0 does not stop the pods while scaling
+                is set. To stop them, remove scaling too. Otherwise remove replicas'
+              optionalOldSelf: true
+              rule: '!has(self.scaling) || self.?workload.?replicas.orValue(1) !=
+                0 || oldSelf.hasValue() && has(oldSelf.value().scaling) && oldSelf.value().?workload.?replicas.orValue(1)
+                == 0'
           status:
             default: {}
             description: status is the state of the Application as last observed by

@@ -116,6 +116,7 @@ type Migration struct {
 // Worker is a long-running process that runs as its own Deployment, in addition to the workload.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.ports) && size(self.ports) > 0 || has(self.sidecars) && self.sidecars.exists(s, has(s.ports) && size(s.ports) > 0) || !has(self.path) && (!has(self.healthCheck) || has(self.healthCheck.port) || has(self.healthCheck.command))",message="path and healthCheck use the first port of the worker, but the worker has no ports. Add ports"
+// +kubebuilder:validation:XValidation:rule="!has(self.scaling) || self.?replicas.orValue(1) != 0 || oldSelf.hasValue() && has(oldSelf.value().scaling) && oldSelf.value().?replicas.orValue(1) == 0",message="replicas: 0 does not stop the worker while its scaling is set. To stop it, remove scaling too. Otherwise remove replicas",optionalOldSelf=true
 type Worker struct {
 	// name is the name of the worker, such as mail. Its Deployment is named <application>-<name>.
 	Name ProcessName `json:"name"`

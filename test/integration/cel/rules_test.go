@@ -4,6 +4,7 @@ package cel_test
 
 import (
 	"encoding/json"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -18,9 +19,11 @@ import (
 
 // rule is an entry in testdata/rules.yaml. That file documents the fields.
 type rule struct {
-	Base       string
-	Says       string
-	Immutable  bool
+	Base      string
+	Says      string
+	Immutable bool
+	// Stored is a patch for the object that an update starts from.
+	Stored     object
 	Status     object
 	Pass, Fail []object
 }
@@ -58,7 +61,9 @@ func TestCEL(t *testing.T) {
 func (r rule) test(t *testing.T, message string) {
 	try := func(patch object) error { return dryRun(t, read(t, r.Base, patch)) }
 	if r.Immutable {
-		stored := read(t, r.Base, object{"metadata": object{"name": nil, "generateName": "stored-"}})
+		patch := object{"metadata": object{"name": nil, "generateName": "stored-"}}
+		maps.Copy(patch, r.Stored)
+		stored := read(t, r.Base, patch)
 		NewWithT(t).Expect(cluster.Create(t.Context(), stored)).To(Succeed())
 		if r.Status != nil {
 			stored.Object["status"] = map[string]any(r.Status)

@@ -8,7 +8,8 @@ package v1alpha1
 // Backup configures the backups of a database.
 type BackupApplyConfiguration struct {
 	// enabled turns database backups on or off. Defaults to true in the critical and standard tiers. In the development
-	// tier, it defaults to true only if schedule is set. Turning backups on or off restarts the database.
+	// tier, it defaults to true only if schedule is set or the database is already backed up. Turning backups on or off
+	// restarts the database.
 	Enabled *bool `json:"enabled,omitempty"`
 	// schedule is the cron schedule of the full backups. Defaults to "0 3 * * *".
 	Schedule *string `json:"schedule,omitempty"`

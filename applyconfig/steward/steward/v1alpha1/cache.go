@@ -21,7 +21,7 @@ type CacheApplyConfiguration struct {
 	Size *stewardv1alpha1.Size `json:"size,omitempty"`
 	// evictionPolicy determines which keys are evicted when the cache is full: any key (allkeys-lru), only keys with an
 	// expiry (volatile-lru), or none (noeviction). Job queues need noeviction. Defaults to noeviction if storage is
-	// set, and to allkeys-lru otherwise.
+	// set, and to volatile-lru otherwise. A running cache keeps allkeys-lru until you set another policy.
 	EvictionPolicy *string `json:"evictionPolicy,omitempty"`
 	// storage is the size of a persistent volume that preserves the keys across restarts. By default, the keys are only
 	// kept in memory. Adding storage to an existing cache empties the cache. You cannot add storage to an existing
@@ -32,8 +32,7 @@ type CacheApplyConfiguration struct {
 	// tier.
 	HighAvailability *bool `json:"highAvailability,omitempty"`
 	// deletionPolicy determines whether the cache's storage is kept or deleted when you remove this block or delete the
-	// Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
-	// never turns Retain into Delete for existing storage.
+	// Application. Defaults to Retain.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
 

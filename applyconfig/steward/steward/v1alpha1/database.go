@@ -52,8 +52,7 @@ type DatabaseApplyConfiguration struct {
 	// restore initializes a new database from a backup. It does not change a database that already exists.
 	Restore *RestoreApplyConfiguration `json:"restore,omitempty"`
 	// deletionPolicy determines whether the database is kept or deleted when you remove this block or delete the
-	// Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
-	// never turns Retain into Delete for an existing database.
+	// Application. Defaults to Retain.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
 

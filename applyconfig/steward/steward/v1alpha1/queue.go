@@ -24,8 +24,7 @@ type QueueApplyConfiguration struct {
 	// existing queue. Defaults to true in the critical tier, and to false in the other tiers.
 	HighAvailability *bool `json:"highAvailability,omitempty"`
 	// deletionPolicy determines whether the queue is kept or deleted when you remove this block or delete the
-	// Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
-	// never turns Retain into Delete for an existing queue.
+	// Application. Defaults to Retain.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
 

@@ -15,8 +15,8 @@ type VolumeApplyConfiguration struct {
 	// storage is the size of the volume. It can be increased if the storage class allows volume expansion.
 	Storage *string `json:"storage,omitempty"`
 	// paths maps directories on the volume to their mount paths, such as {uploads: /app/uploads}. You can change a
-	// mount path without losing files. The key is the name of the directory, so renaming a key mounts a different
-	// directory.
+	// mount path without losing files. The key is the name of the directory, so you cannot give a mount path
+	// another key in a single edit.
 	Paths map[string]stewardv1alpha1.MountPath `json:"paths,omitempty"`
 	// shared creates the PersistentVolumeClaim with the access mode ReadWriteMany, so that the workload can run several
 	// pods on any nodes. The storage class must support this mode. An existing claim cannot become shared. Defaults to
@@ -29,8 +29,7 @@ type VolumeApplyConfiguration struct {
 	// contained files.
 	Restore *VolumeRestoreApplyConfiguration `json:"restore,omitempty"`
 	// deletionPolicy determines whether the volume is kept or deleted when you remove this block or delete the
-	// Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
-	// never turns Retain into Delete for an existing volume.
+	// Application. Defaults to Retain.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
 

@@ -9,7 +9,7 @@ package v1alpha1
 type VolumeBackupApplyConfiguration struct {
 	// enabled turns volume backups on or off. Defaults to true if this backup block is present. Without the block,
 	// volumes are backed up in the critical and standard tiers, provided that the operator's site settings enable
-	// volume backups.
+	// volume backups. Existing backups continue in every tier.
 	Enabled *bool `json:"enabled,omitempty"`
 	// schedule is the cron schedule of the volume backups, in UTC. Defaults to "0 2 * * *".
 	Schedule *string `json:"schedule,omitempty"`

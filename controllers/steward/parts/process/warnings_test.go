@@ -144,8 +144,6 @@ func TestWarningsOfAnEdit(t *testing.T) {
 		"workload: {envFrom: [{configMapRef: {name: shop}}]}":  "spec.workload.envFrom refers to ConfigMap shop",
 		variable + "MODE}}}]}":                                 "spec.workload.env refers to ConfigMap shop",
 		variable + "APP_TEAM}}}]}":                             "",
-		"volume: {paths: {media: /srv}}":                       "spec.volume.paths.media mounts a different directory at /srv",
-		"volume: {paths: {uploads: /var}}":                     "",
 	} {
 		f := stewardtest.New(t, "{workload: {image: 'shop:1'}, volume: {storage: 1Gi, shared: true, paths: {uploads: /srv}}}")
 		f.Applied()

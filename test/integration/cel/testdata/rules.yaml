@@ -867,6 +867,31 @@
     - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, backup: null, deletionPolicy: null}}
 
 - base: application
+  says: "workload.replicas: 0 does not stop the pods"
+  pass:
+    - spec: {scaling: null, workload: {replicas: 0}}
+  fail:
+    - spec: {workload: {replicas: 0}}
+
+- base: application
+  says: "replicas: 0 does not stop the worker"
+  pass:
+    - spec: {workers: [{name: a, replicas: 0}]}
+  fail:
+    - spec: {workers: [{name: a, replicas: 0, scaling: {maxReplicas: 3}}]}
+
+- base: application
+  says: a mount path has a different key
+  immutable: true
+  stored: {spec: {scaling: null, workload: {replicas: 1}, volume: {storage: 1Gi, shared: true, paths: {uploads: /files, logs: /logs}}}}
+  pass:
+    - spec: {volume: {paths: {uploads: /srv}}}
+    - spec: {volume: {paths: {logs: null, cache: /cache}}}
+  fail:
+    - spec: {volume: {paths: {uploads: null, files: /files}}}
+    - spec: {volume: {paths: {uploads: /logs, logs: /files}}}
+
+- base: application
   says: storage cannot shrink
   immutable: true
   pass:
