@@ -3,10 +3,14 @@ package pods
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
 // Failure describes how the pod of a Job failed and what the user can do about it. The text has no subject ("has failed
@@ -106,10 +110,24 @@ func memoryAdvice(pod *corev1.Pod, container string) string {
 	return fmt.Sprintf("ran out of memory (OOMKilled). Raise its memory limit of %s", limit)
 }
 
+// startAdvice names the read-only mounts of the pod, because the runtime fails in the same way for a missing program and
+// for a mount point that it cannot create.
 func startAdvice(pod *corev1.Pod) string {
-	return fmt.Sprintf("could not be started. Check its command and args, and inspect the pod with kubectl -n %s "+
-		"describe pod %s",
-		pod.Namespace, pod.Name)
+	readOnly := sets.New[string]()
+	containers := slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers)
+	for i := range containers {
+		for _, mount := range containers[i].VolumeMounts {
+			if mount.ReadOnly {
+				readOnly.Insert(mount.MountPath)
+			}
+		}
+	}
+	suspects := "its command and args"
+	if readOnly.Len() > 0 {
+		suspects += ", and that nothing is mounted inside the read-only mounts " + status.Shorten(strings.Join(sets.List(readOnly), ", "))
+	}
+	return fmt.Sprintf("could not be started. Check %s, and inspect the pod with kubectl -n %s describe pod %s",
+		suspects, pod.Namespace, pod.Name)
 }
 
 // logSource returns the `kubectl logs` arguments that select the given container of a pod.

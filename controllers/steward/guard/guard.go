@@ -14,7 +14,7 @@ import (
 // CannotStart returns the first problem that prevents the operator from starting new pods for a process. It returns nil
 // if the pods may start.
 func CannotStart(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *status.Error {
-	return cmp.Or(p.CheckImage(), p.CheckSidecars(), p.CheckMounts(),
+	return cmp.Or(p.CheckImage(), p.CheckSidecars(), p.CheckMounts(snap.Workload.ServesWithMounts),
 		workloadConflict(app, snap, p), MissingData(app, snap), CutoverWithoutRestore(app, snap),
 		missingKey(app, snap), CheckUses(app, snap, p.Uses()))
 }

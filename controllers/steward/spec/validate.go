@@ -1,8 +1,6 @@
 package spec
 
 import (
-	"maps"
-	"path"
 	"slices"
 
 	imageref "github.com/distribution/reference"
@@ -46,45 +44,6 @@ func (p Process) CheckSidecars() *status.Error {
 		}
 		if problem := s.CheckImage(); problem != nil {
 			return problem
-		}
-	}
-	return nil
-}
-
-// CheckMounts returns an error if a container would mount the same path twice. It checks only processes that have
-// scratch directories, mounts or sidecars.
-func (p Process) CheckMounts() *status.Error {
-	if len(p.Workload.Scratch)+len(p.Workload.Mounts)+len(p.Sidecars) == 0 {
-		return nil
-	}
-	for _, container := range p.Containers() {
-		var paths []string
-		if volume := p.Application.Spec.Volume; volume != nil {
-			for _, mounted := range volume.Paths {
-				paths = append(paths, string(mounted))
-			}
-		}
-		for _, scratch := range p.Workload.Scratch {
-			paths = append(paths, scratch.Path)
-		}
-		for _, mount := range p.Workload.Mounts {
-			if !container.IsSidecar || mount.Claim != "" {
-				paths = append(paths, mount.Path)
-			}
-		}
-		paths = slices.AppendSeq(paths, maps.Keys(container.Workload.Files))
-		paths = slices.AppendSeq(paths, maps.Keys(container.Workload.SecretFiles))
-		for i := range paths {
-			paths[i] = path.Clean(paths[i])
-		}
-		slices.Sort(paths)
-		for i := 1; i < len(paths); i++ {
-			if paths[i] == paths[i-1] {
-				return status.Stalled("", v1alpha1.ReasonInvalid,
-					"spec.%s mounts %s twice. List the path only once in volume.paths, scratch, mounts, files and "+
-						"secretFiles",
-					container.FieldOf(!container.IsSidecar), paths[i])
-			}
 		}
 	}
 	return nil

@@ -83,9 +83,9 @@ func TestConflictsWithinAPod(t *testing.T) {
 		g.Expect(spec.WorkloadOf(app).CheckSidecars()).To(HaveField("Message", HavePrefix(want)))
 	}
 	app := shop(t, "workload: {scratch: [{path: /media/}]}, volume: {paths: {media: /media}}")
-	g.Expect(spec.WorkloadOf(app).CheckMounts()).To(HaveField("Message", HavePrefix("spec.workload mounts /media twice")))
+	g.Expect(spec.WorkloadOf(app).CheckMounts(nil)).To(HaveField("Message", HavePrefix("spec.workload mounts /media twice")))
 	app.Spec.Volume = nil
-	g.Expect(spec.WorkloadOf(app).CheckMounts()).To(BeNil())
+	g.Expect(spec.WorkloadOf(app).CheckMounts(nil)).To(BeNil())
 }
 
 func TestHasMovingTag(t *testing.T) {

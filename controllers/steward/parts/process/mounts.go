@@ -117,6 +117,31 @@ func mountWarnings(container spec.Process) (warnings []warning.Warning) {
 	return warnings
 }
 
+// hidingWarnings returns a warning for each read-only directory that usually keeps a container from starting, because
+// the runtime cannot create its own mount points there. The result depends on the image, so the pods are not held.
+func hidingWarnings(p, container spec.Process) (warnings []warning.Warning) {
+	if !container.IsSidecar && !container.IsWorkload() {
+		return nil
+	}
+	hasToken := p.Workload.APIToken || p.Workload.ServiceAccountAnnotations["eks.amazonaws.com/role-arn"] != ""
+	for _, point := range p.MountPoints(container) {
+		var hidden string
+		switch {
+		case point.Kind != spec.KeyDirectory && point.Kind != spec.StoreDirectory:
+			continue
+		case point.Path == "/etc":
+			hidden = "/etc/hosts and /etc/resolv.conf"
+		case hasToken && (point.Path == "/run" || point.Path == "/run/secrets"):
+			hidden = "the token in /var/run/secrets, which most images link to /run/secrets"
+		default:
+			continue
+		}
+		warnings = append(warnings, warning.Mistake("spec.%s mounts a read-only directory at %s, so Kubernetes cannot "+
+			"mount %s. Use a subdirectory, or mount each key as a file with subPath", container.Field, point.Path, hidden))
+	}
+	return warnings
+}
+
 func looksLikeFile(mountPath string) bool {
 	return slices.Contains(fileExtensions, path.Ext(mountPath))
 }
