@@ -25,6 +25,10 @@ const (
 	// reactionTime is how long another operator may take to begin a restart after the spec of its object has changed.
 	// A fixed time is necessary because none of these objects reports which generation its pods run.
 	reactionTime = 8 * time.Second
+	// silentShutdownTime is how long a database may look ready while it restarts for a lower connection limit.
+	// CloudNativePG reports that restart only afterwards. Open connections prolong the shutdown to 15 seconds, and the
+	// readiness probe takes up to 30 seconds to fail.
+	silentShutdownTime = 45 * time.Second
 )
 
 // Pending describes a restart that has not finished, or that a very recent change may still cause.
@@ -63,18 +67,19 @@ func Find(
 	if err != nil {
 		return nil, err
 	}
-	found, err := inspect(object, service, members, now)
+	found, err := inspect(app, object, service, members, now)
 	if err != nil || found.isBlocked {
 		return nil, err
 	}
 
 	pending := &Pending{Service: service, Application: app.Name, LastProgress: lastProgress(changed, members, now)}
+	wait := max(reactionTime, found.silence)
 	switch age := now.Sub(changed); {
 	case found.state != "":
 		pending.State = fmt.Sprintf("%s %s", service.Ref, found.state)
-	case age < reactionTime:
+	case age < wait:
 		pending.State = fmt.Sprintf("%s is ready, but a recent change may still restart it", service.Ref)
-		pending.RecheckAfter = reactionTime - age
+		pending.RecheckAfter = wait - age
 	default:
 		return nil, nil
 	}
@@ -87,16 +92,20 @@ type observation struct {
 	state string
 	// isBlocked is true if the restart cannot continue until a broken instance has been repaired.
 	isBlocked bool
+	// silence is how long after the change a restart may show no sign, if that exceeds reactionTime.
+	silence time.Duration
 }
 
-func inspect(object client.Object, service spec.DataService, members []corev1.Pod, now time.Time) (observation, error) {
+func inspect(
+	app *v1alpha1.Application, object client.Object, service spec.DataService, members []corev1.Pod, now time.Time,
+) (observation, error) {
 	switch service.Kind {
 	case kinds.Cluster:
 		var cluster *cnpg.Cluster
 		if err := live.Decode(object, &cluster); err != nil {
 			return observation{}, err
 		}
-		return inspectDatabase(cluster, members, apply.LastApplied(object), now), nil
+		return inspectDatabase(app, cluster, members, apply.LastApplied(object), now), nil
 	case kinds.RabbitmqCluster:
 		var queue *live.Queue
 		if err := live.Decode(object, &queue); err != nil {

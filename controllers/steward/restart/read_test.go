@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restart"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -124,5 +125,29 @@ func TestRestartOfAQueueOrCache(t *testing.T) {
 			f.Expect(err).NotTo(HaveOccurred(), name)
 			f.Expect(pending != nil).To(Equal(c.waits), "%s of the %s", name, service.Block)
 		}
+	}
+}
+
+func TestLowerConnectionLimitIsAwaitedLonger(t *testing.T) {
+	const readyAgain = "readyInstances: 3, instancesStatus: {healthy: [a, b, c]}, " +
+		"conditions: [{type: Ready, status: 'True', lastTransitionTime: '2026-12-03T09:11:55Z'}]"
+	for name, c := range map[string]struct {
+		before int32
+		age    time.Duration
+		status string
+		waits  bool
+	}{
+		"during the shutdown": {200, 20 * time.Second, allReady, true},
+		"after the restart":   {200, 20 * time.Second, readyAgain, false},
+		"without any sign":    {200, time.Minute, allReady, false},
+		"a higher limit":      {100, 20 * time.Second, allReady, false},
+	} {
+		f := stewardtest.New(t, "database: {maxConnections: 110}")
+		f.App.Status.Database = &v1alpha1.DatabaseStatus{MaxConnections: c.before}
+		now := f.Snap.Now
+		api := &server{changed: now.Add(-c.age), object: "{spec: {instances: 3, postgresql: {parameters: {max_connections: '110'}}}, " +
+			"status: {instances: 3, currentPrimary: a, instanceNames: [a, b, c], " + c.status + "}}"}
+		pending, err := restart.Find(t.Context(), api, f.App, spec.Database(f.App), now.Add(-15*time.Minute), now)
+		f.Expect(pending != nil, err).To(Equal(c.waits), name)
 	}
 }
