@@ -1,6 +1,7 @@
 package teamalert
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -10,8 +11,8 @@ import (
 )
 
 // absentNeedsNamespace reports whether an expression matches the result of absent with series that have the namespace
-// label. In plain PromQL, such series never match. In operator version 0.9 they did, because absent always returned
-// that label, and alerts may rely on it. Without the label, "absent(a) and on (namespace) b" would never fire, and
+// label. In plain PromQL, such series never match.
+// Without the label, "absent(a) and on (namespace) b" would never fire, and
 // "sum without (pod) (a) == 0 or absent(b)" could return two series that collide as alerts.
 func absentNeedsNamespace(expr parser.Expr) (found bool) {
 	parser.Inspect(expr, func(node parser.Node, _ []parser.Node) error {
@@ -26,6 +27,27 @@ func absentNeedsNamespace(expr parser.Expr) (found bool) {
 		return nil
 	})
 	return found
+}
+
+// checkAbsentJoins rejects an expression that needs the namespace label on the result of absent, but also matches that
+// result with series that lack the label. That match would never succeed.
+func checkAbsentJoins(expr parser.Expr) (err error) {
+	if !absentNeedsNamespace(expr) {
+		return nil
+	}
+	parser.Inspect(expr, func(node parser.Node, _ []parser.Node) error {
+		join, ok := node.(*parser.BinaryExpr)
+		if !ok || join.Op == parser.LOR || !comparesNamespace(join) {
+			return nil
+		}
+		left, right := namespaceSourcesOf(join.LHS), namespaceSourcesOf(join.RHS)
+		if (left.absent && right == namespaceSources{}) || (right.absent && left == namespaceSources{}) {
+			err = fmt.Errorf("the result of absent has the namespace label here, so %q would never match a condition "+
+				"without labels: write %q", join.Op.String(), join.Op.String()+" on ()")
+		}
+		return nil
+	})
+	return err
 }
 
 // comparesNamespace reports whether a binary operation matches two vectors by labels that include the namespace label.

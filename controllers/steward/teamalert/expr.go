@@ -54,7 +54,7 @@ func confine(text, namespace string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if err = checkResult(expr); err != nil {
+	if err = cmp.Or(checkResult(expr), checkAbsentJoins(expr)); err != nil {
 		return "", withPosition(text, 0, err)
 	}
 	c := &checker{
