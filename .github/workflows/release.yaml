@@ -16,7 +16,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 150
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       # The tests start a Kubernetes node. With cgroup v2, runc cannot nest containers below a cgroup that has processes.
       options: --privileged --cgroupns=host
     steps:
@@ -60,7 +60,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
         with:
-          go-version: "1.26" # the latest patch release, as in the job check
+          go-version: "1.27" # the latest patch release, as in the job check
           check-latest: true
           cache: false
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0

@@ -22,7 +22,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 150
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       # The tests start a Kubernetes node. With cgroup v2, runc cannot nest containers below a cgroup that has processes.
       options: --privileged --cgroupns=host
     steps:

@@ -11,7 +11,7 @@ import (
 // project holds the files of a minimal repository with one example of each kind of interface that the compatibility
 // check compares.
 var project = map[string]string{
-	"go.mod":                 "module example.com/p\ngo 1.26",
+	"go.mod":                 "module example.com/p\ngo 1.27",
 	"go.sum":                 "",
 	"api/a.go":               "package api\nconst Reason = `Ready`\ntype Spec struct{ Size int }",
 	"applyconfig/a.go":       "package applyconfig\nfunc Builder() {}",

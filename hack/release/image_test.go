@@ -31,7 +31,7 @@ func buildHello(t *testing.T, version string) (image v1.ImageIndex, digest, arch
 	dir := t.TempDir()
 	err := errors.Join(
 		os.MkdirAll(filepath.Join(dir, "cmd", "hello"), 0o755),
-		os.WriteFile(filepath.Join(dir, "go.mod"), []byte("module example.org/hello\n\ngo 1.26.0\n"), 0o600),
+		os.WriteFile(filepath.Join(dir, "go.mod"), []byte("module example.org/hello\n\ngo 1.27.0\n"), 0o600),
 		os.WriteFile(filepath.Join(dir, "cmd", "hello", "main.go"), []byte("package main\n\nfunc main() { println(\"hello\") }\n"), 0o600),
 	)
 	if err != nil {

@@ -93,13 +93,13 @@ install_gitea() {
 # install_nodejs installs Node.js for make docs. Without conda-forge, it accepts a recent enough installation in PATH.
 install_nodejs() {
 	if [[ $conda ]]; then
-		download nodejs nodejs=24.16.0
+		download nodejs nodejs=26.10.0
 		return
 	fi
 	local version
 	version=$(node --version 2>/dev/null || true)
-	[[ $version =~ ^v([0-9]+) ]] && ((BASH_REMATCH[1] >= 20)) && command -v npm >/dev/null ||
-		fail "make docs needs Node.js 20 or later with npm, but found ${version:-none}: install it, or install micromamba"
+	[[ $version =~ ^v([0-9]+) ]] && ((BASH_REMATCH[1] >= 26)) && command -v npm >/dev/null ||
+		fail "make docs needs Node.js 26 or later with npm, but found ${version:-none}: install it, or install micromamba"
 }
 
 # install_runtime installs runc and the CNI plugins beside containerd, where the node looks for them.

@@ -134,11 +134,34 @@ func isAbsent(call *parser.Call) bool {
 	return call.Func.Name == "absent" || call.Func.Name == "absent_over_time"
 }
 
-// keepMatcherOrder prevents the PromQL printer from sorting the matchers of a selector that has several matchers for
-// the same label. Their order determines whether absent includes that label in its result. The function moves the
-// matchers into the selector's name, which is printed verbatim, so afterwards the selector can only be used for
-// printing.
-func keepMatcherOrder(selector *parser.VectorSelector) {
+// printExpression returns the text of an expression, and leaves its syntax tree unusable.
+//
+// The PromQL printer sorts the matchers of a selector. If the argument of absent has several matchers for one label,
+// their order determines whether the result has that label. Such a selector is therefore printed separately, in place of
+// a metric name that occurs nowhere else in the text.
+func printExpression(expr parser.Expr) string {
+	sorted := expr.String()
+	unused := "m"
+	for strings.Contains(sorted, unused) {
+		unused += unused
+	}
+	var replacements []string
+	parser.Inspect(expr, func(node parser.Node, path []parser.Node) error {
+		selector, isSelector := node.(*parser.VectorSelector)
+		if !isSelector || !isArgumentOfAbsent(path) {
+			return nil
+		}
+		if text, repeatsLabel := printInOrder(selector); repeatsLabel {
+			selector.Name = fmt.Sprintf("%s_%d_", unused, len(replacements))
+			selector.LabelMatchers = nil
+			replacements = append(replacements, selector.Name, text)
+		}
+		return nil
+	})
+	return strings.NewReplacer(replacements...).Replace(expr.String())
+}
+
+func printInOrder(selector *parser.VectorSelector) (text string, repeatsLabel bool) {
 	names := sets.New[string]()
 	var matchers []string
 	for _, m := range selector.LabelMatchers {
@@ -147,8 +170,5 @@ func keepMatcherOrder(selector *parser.VectorSelector) {
 			matchers = append(matchers, m.String())
 		}
 	}
-	if names.Len() < len(matchers) {
-		selector.Name += "{" + strings.Join(matchers, ",") + "}"
-		selector.LabelMatchers = nil
-	}
+	return selector.Name + "{" + strings.Join(matchers, ",") + "}", names.Len() < len(matchers)
 }

@@ -70,7 +70,7 @@ func confine(text, namespace string) (string, error) {
 	if err = checkPatternsCached(text, c.patterns); err != nil {
 		return "", err
 	}
-	return expr.String(), nil
+	return printExpression(expr), nil
 }
 
 // checkResult rejects an expression whose result would make the alert fire always or never. The result must be an
@@ -104,6 +104,9 @@ func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	}
 	switch n := node.(type) {
 	case *parser.VectorSelector:
+		if n.Anchored || n.Smoothed {
+			return fmt.Errorf("%s lacks the modifiers anchored and smoothed: write the alert without them", oldest)
+		}
 		return cmp.Or(c.confineSelector(n, path), checkOffset(n.OriginalOffset), checkLiteral(n.OriginalOffsetExpr))
 	case *parser.MatrixSelector:
 		return cmp.Or(checkLiteral(n.RangeExpr), checkRange(n.Range, path))

@@ -50,9 +50,6 @@ func (c *checker) confineSelector(selector *parser.VectorSelector, path []parser
 	if !isConfined {
 		selector.LabelMatchers = append(selector.LabelMatchers, own)
 	}
-	if isArgumentOfAbsent(path) {
-		keepMatcherOrder(selector)
-	}
 	return nil
 }
 
