@@ -10,6 +10,10 @@ modules:
       volumeBackupSecret: restic # a Secret in each team's namespace
       imageCatalog: postgresql-standard-trixie
       monitoringLabels: {release: prometheus} # must match the selectors in monitoring.yaml
+      peers: # the pods that may still reach an isolated Application
+        gateway: [{namespace: infra, podLabels: {app.kubernetes.io/name: traefik}}]
+        prometheus: [{namespace: monitoring, podLabels: {app.kubernetes.io/name: prometheus}}]
+        databaseOperator: [{namespace: cnpg-system, podLabels: {app.kubernetes.io/name: cloudnative-pg}}]
     rules:
       teams:
         namespaceSelector: {matchLabels: {example.com/tenant: "true"}} # the namespace label in tenant.yaml

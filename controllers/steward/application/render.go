@@ -74,6 +74,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionMonitoringReady, monitoring.Render(app, snap, choice, running, url, &facts.Monitoring)),
 		under(v1alpha1.ConditionOnCallReady, monitoring.RenderOnCall(app, snap)),
 	)
+	isolation.HoldFirstPods(app, snap, children)
 	cutover.Hold(app, snap, choice, running, &facts.Cutover, children)
 	children = volume.StopForNewVolume(app, snap, choice, children)
 	children = route.TurnBackFirst(app, snap, choice, running, children)

@@ -48,6 +48,16 @@ func isolationScenarios() []scenario {
 			expectAbsent(workloadPolicy, databasePolicy), expectCondition(shopApplication, "QueueReady", "True Ready"),
 			patch(shopApplication, "spec: {queue: null}"), expectReady(shopApplication), expectScrapePorts("http 8080"),
 		}},
+		{name: "new-shop-waits-for-isolation", before: steps{apply(namespacesYAML)}, steps: steps{
+			applyApplication("shop", servedSpec+"network: {}, database: {}, queue: {}"),
+			expectCondition(shopApplication, "Stalled", "True PeersUnknown"), expectAbsent(shopDeployment, databaseCluster),
+			patch(shopApplication, "spec: {queue: null}"), expectReady(shopApplication), expectScrapePorts("http 8080"),
+		}},
+		{name: "restored-shop-does-not-wait-for-isolation", before: steps{together(apply(namespacesYAML), apply(storeYAML))}, steps: steps{
+			applyApplication("shop", servedSpec+"network: {}, database: {restore: {archive: old}}, queue: {}"),
+			expectCondition(shopApplication, "Stalled", "True PeersUnknown"),
+			expectCondition(shopApplication, "WorkloadReady", "True Ready"),
+		}},
 		{
 			name: "shop-isolated-rolled-back",
 			before: steps{

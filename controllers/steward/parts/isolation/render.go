@@ -100,7 +100,7 @@ func peersUnknown(missing []site.Role) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonPeersUnknown,
 		"spec.network would block connections from %s, because the site settings do not identify their pods. Ask the "+
 			"platform team to add them to %s, or remove spec.network. Until one of these is done, the operator "+
-			"creates no new NetworkPolicies",
+			"creates no new NetworkPolicies, and a new Application does not start",
 		strings.Join(names, ", "), site.PeersValue)
 }
 

@@ -382,12 +382,12 @@ spec:
   policyTypes:
   - Ingress
 ---
-# Cluster shop-db: retained, condition "DatabaseReady", needs [], after []
+# Cluster shop-db: retained, condition "DatabaseReady", needs [], after [NetworkPolicy shop.workload NetworkPolicy shop.worker.stream NetworkPolicy shop.processes NetworkPolicy shop.database NetworkPolicy shop.drill NetworkPolicy shop.queue]
 # ScheduledBackup shop-db: owned, condition "BackupReady", needs [Cluster shop-db], after []
 #   blocked (stalled false, retry 0s): Progressing: backups will start once Cluster shop-db is ready
-# RabbitmqCluster shop-queue: retained, condition "QueueReady", needs [], after []
+# RabbitmqCluster shop-queue: retained, condition "QueueReady", needs [], after [NetworkPolicy shop.workload NetworkPolicy shop.worker.stream NetworkPolicy shop.processes NetworkPolicy shop.database NetworkPolicy shop.drill NetworkPolicy shop.queue]
 # Secret shop-cache: once, condition "CacheReady", needs [], after []
-# RedisFailover shop-cache: owned, condition "CacheReady", needs [], after []
+# RedisFailover shop-cache: owned, condition "CacheReady", needs [], after [NetworkPolicy shop.workload NetworkPolicy shop.worker.stream NetworkPolicy shop.processes NetworkPolicy shop.database NetworkPolicy shop.drill NetworkPolicy shop.queue]
 # NetworkPolicy shop-cache: owned, condition "CacheReady", needs [RedisFailover shop-cache], after []
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -438,20 +438,20 @@ spec:
   - Ingress
 ---
 # Service shop-cache: owned, condition "CacheReady", needs [RedisFailover shop-cache], after []
-# PersistentVolumeClaim shop-data: retained, condition "VolumeReady", needs [], after []
+# PersistentVolumeClaim shop-data: retained, condition "VolumeReady", needs [], after [NetworkPolicy shop.workload NetworkPolicy shop.worker.stream NetworkPolicy shop.processes NetworkPolicy shop.database NetworkPolicy shop.drill NetworkPolicy shop.queue]
 # Secret shop: once, condition "WorkloadReady", needs [], after []
 # ServiceAccount shop: owned, condition "WorkloadReady", needs [Secret shop], after []
 # ConfigMap shop: owned, condition "WorkloadReady", needs [], after []
 # Secret shop.key: once, condition "WorkloadReady", needs [], after []
-# Deployment shop: owned, condition "WorkloadReady", needs [], after []
+# Deployment shop: owned, condition "WorkloadReady", needs [], after [NetworkPolicy shop.workload NetworkPolicy shop.worker.stream NetworkPolicy shop.processes NetworkPolicy shop.database NetworkPolicy shop.drill NetworkPolicy shop.queue]
 #   blocked (stalled false, retry 0s): Progressing: waiting for the migration
 # Service shop: owned, condition "WorkloadReady", needs [Deployment shop], after []
-# Job shop-migration: once, condition "MigrationReady", needs [Cluster shop-db RedisFailover shop-cache Service shop-cache RabbitmqCluster shop-queue PersistentVolumeClaim shop-data], after [ServiceAccount shop ConfigMap shop]
+# Job shop-migration: once, condition "MigrationReady", needs [Cluster shop-db RedisFailover shop-cache Service shop-cache RabbitmqCluster shop-queue PersistentVolumeClaim shop-data], after [ServiceAccount shop ConfigMap shop NetworkPolicy shop.workload NetworkPolicy shop.worker.stream NetworkPolicy shop.processes NetworkPolicy shop.database NetworkPolicy shop.drill NetworkPolicy shop.queue]
 #   blocked (stalled false, retry 0s): Progressing: waiting for the database to be ready
-# Deployment shop-stream: owned, condition "WorkersReady", needs [], after []
+# Deployment shop-stream: owned, condition "WorkersReady", needs [], after [NetworkPolicy shop.workload NetworkPolicy shop.worker.stream NetworkPolicy shop.processes NetworkPolicy shop.database NetworkPolicy shop.drill NetworkPolicy shop.queue]
 #   blocked (stalled false, retry 0s): Progressing: waiting for the migration
 # Service shop-stream: owned, condition "WorkersReady", needs [Deployment shop-stream], after []
-# CronJob shop-tidy: owned, condition "JobsReady", needs [], after []
+# CronJob shop-tidy: owned, condition "JobsReady", needs [], after [NetworkPolicy shop.workload NetworkPolicy shop.worker.stream NetworkPolicy shop.processes NetworkPolicy shop.database NetworkPolicy shop.drill NetworkPolicy shop.queue]
 #   blocked (stalled false, retry 0s): Progressing: waiting for the migration
 # HTTPRoute shop: owned, condition "RouteReady", needs [], after [Service shop]
 # PrometheusRule shop: owned, condition "MonitoringReady", needs [], after []
