@@ -51,6 +51,9 @@ func secretScenarios() []scenario {
 	})
 	expectSecretNotFound := expectCondition(shopApplication, "WorkloadReady", "False SecretNotFound")
 	expectKeySourceChanged := expectCondition(shopApplication, "WorkloadReady", "False KeySourceChanged")
+	expectLastSource := func(secret string) step {
+		return expectField(shopDeployment, "{.spec.template.spec.containers[0].envFrom[-1].secretRef.name}", secret)
+	}
 	acceptKeys := followAdvice(`accept-keys=(\S+)`, "metadata: {annotations: {platform.steward.sh/accept-keys: %q}}")
 	applyWithDatabase := applyApplication("shop", webSpec+", database: {}"+migrating)
 	applyWithCache := applyApplication("shop", webSpec+", cache: {}")
@@ -110,12 +113,17 @@ func secretScenarios() []scenario {
 			name:   "key-overridden",
 			before: empty.and(applyApplication("shop", generatedKeySpec+", "+volumeSpec), saveHash),
 			steps: steps{
-				applySecret("shop", ownKey), expectKeySourceChanged, expectNoRestart,
+				applySecret("shop", ownKey), expectKeySourceChanged, expectNoRestart, expectLastSource("shop.secret-key"),
 				acceptKeys, expectReady(shopApplication),
 				patch(shopApplication, "metadata: {annotations: null}"), expectReady(shopApplication),
 				applySecret("shop", token), expectKeySourceChanged,
 				applySecret("shop", ownKey), expectReady(shopApplication),
 			},
+		},
+		{
+			name:   "key-overridden-and-rolled-back",
+			before: empty.and(applyApplication("shop", generatedKeySpec), release("2"), applySecret("shop", ownKey), acceptKeys),
+			steps:  steps{rollBack(1), expectRolledBack(), expectLastSource("shop")},
 		},
 		{
 			name:   "key-overridden-while-held",

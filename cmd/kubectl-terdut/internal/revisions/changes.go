@@ -199,15 +199,26 @@ func (f fields) setDataServices(app *steward.Application, env []corev1ac.EnvVarA
 	}
 }
 
-// setSources maps the envFrom list of a container back to the spec fields generate and envFrom. It relies on the order
-// in which the operator renders the list: first the generated keys, then the Application's own ConfigMap and Secret,
-// and then the entries of the spec's envFrom.
+// setSources maps the envFrom list of a container back to the spec fields generate and envFrom. The Application's own
+// ConfigMap and Secret precede the entries of the spec's envFrom. The generated keys come last, or first in a revision
+// of 0.11 or earlier. The names of their Secrets start with the Application's name and a dot.
 func (f fields) setSources(sources []corev1ac.EnvFromSourceApplyConfiguration) {
 	own := slices.IndexFunc(sources, func(s corev1ac.EnvFromSourceApplyConfiguration) bool { return s.ConfigMapRef != nil })
-	if own >= 0 {
-		f.set("generate", sources[:own])
-		f.set("envFrom", sources[min(own+2, len(sources)):])
+	if own < 0 {
+		return
 	}
+	prefix := ptr.Deref(sources[own].ConfigMapRef.Name, "") + "."
+	keys := slices.Clone(sources[:own])
+	var declared []corev1ac.EnvFromSourceApplyConfiguration
+	for _, source := range sources[min(own+2, len(sources)):] {
+		if source.SecretRef != nil && strings.HasPrefix(ptr.Deref(source.SecretRef.Name, ""), prefix) {
+			keys = append(keys, source)
+		} else {
+			declared = append(declared, source)
+		}
+	}
+	f.set("generate", keys)
+	f.set("envFrom", declared)
 }
 
 // setVolumes maps each pod volume, together with its mounts in the main container, to the spec field that it was

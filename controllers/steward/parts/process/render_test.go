@@ -84,7 +84,7 @@ func TestFields(t *testing.T) {
 		},
 		"the user's key wins": {
 			"workload: {generate: [{name: A}, {name: B}, {name: uri}], env: [{name: A, value: a}]}", "",
-			stewardtest.Workload, stewardtest.ContainerPath + ".envFrom[*].secretRef.name}", "shop.b shop",
+			stewardtest.Workload, stewardtest.ContainerPath + ".envFrom[*].secretRef.name}", "shop shop.b",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

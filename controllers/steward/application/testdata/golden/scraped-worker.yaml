@@ -210,13 +210,13 @@ spec:
               key: dbname
               name: shop-db-app
         envFrom:
-        - secretRef:
-            name: shop.tile-key
         - configMapRef:
             name: shop
         - secretRef:
             name: shop
             optional: false
+        - secretRef:
+            name: shop.tile-key
         image: example.com/maps:1
         name: shop
         resources:
@@ -320,13 +320,13 @@ spec:
               key: dbname
               name: shop-db-app
         envFrom:
-        - secretRef:
-            name: shop.tile-key
         - configMapRef:
             name: shop
         - secretRef:
             name: shop
             optional: false
+        - secretRef:
+            name: shop.tile-key
         image: example.com/maps:1
         lifecycle:
           preStop:

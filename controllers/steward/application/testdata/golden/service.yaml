@@ -507,13 +507,13 @@ spec:
         - name: POOL
           value: $(THREADS)
         envFrom:
-        - secretRef:
-            name: shop.secret-key
         - configMapRef:
             name: shop
         - secretRef:
             name: shop
             optional: false
+        - secretRef:
+            name: shop.secret-key
         image: example.com/shop:1
         lifecycle:
           preStop:
@@ -707,13 +707,13 @@ spec:
         - name: POOL
           value: $(THREADS)
         envFrom:
-        - secretRef:
-            name: shop.secret-key
         - configMapRef:
             name: shop
         - secretRef:
             name: shop
             optional: false
+        - secretRef:
+            name: shop.secret-key
         image: example.com/shop:1
         name: shop-migration
         resources:
@@ -861,13 +861,13 @@ spec:
         - name: POOL
           value: $(THREADS)
         envFrom:
-        - secretRef:
-            name: shop.secret-key
         - configMapRef:
             name: shop
         - secretRef:
             name: shop
             optional: false
+        - secretRef:
+            name: shop.secret-key
         image: example.com/shop:1
         name: shop-jobs
         resources:
@@ -1013,13 +1013,13 @@ spec:
         - name: POOL
           value: $(THREADS)
         envFrom:
-        - secretRef:
-            name: shop.secret-key
         - configMapRef:
             name: shop
         - secretRef:
             name: shop
             optional: false
+        - secretRef:
+            name: shop.secret-key
         image: example.com/stream:1
         lifecycle:
           preStop:
@@ -1211,13 +1211,13 @@ spec:
             - name: POOL
               value: $(THREADS)
             envFrom:
-            - secretRef:
-                name: shop.secret-key
             - configMapRef:
                 name: shop
             - secretRef:
                 name: shop
                 optional: false
+            - secretRef:
+                name: shop.secret-key
             image: example.com/shop:1
             name: shop-tidy
             resources:
@@ -1374,13 +1374,13 @@ spec:
             - name: POOL
               value: $(THREADS)
             envFrom:
-            - secretRef:
-                name: shop.secret-key
             - configMapRef:
                 name: shop
             - secretRef:
                 name: shop
                 optional: false
+            - secretRef:
+                name: shop.secret-key
             image: example.com/shop:1
             name: shop-report
             resources:
