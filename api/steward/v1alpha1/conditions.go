@@ -93,8 +93,8 @@ const (
 	ReasonRestartRequired = "RestartRequired"
 	// ReasonRestoreFailed means that the database or the volume cannot be restored from its backup.
 	ReasonRestoreFailed = "RestoreFailed"
-	// ReasonRestoreIgnored means that the spec moves the service back to its managed database with a restore, but that
-	// database already exists and contains other data. The service keeps using its current database.
+	// ReasonRestoreIgnored means that a restore field has no effect, because the database or volume already exists and
+	// contains other data. The service keeps using its current data.
 	ReasonRestoreIgnored = "RestoreIgnored"
 	// ReasonArchiveIncomplete means that a restore drill did not reach the last WAL file that the database had
 	// archived.

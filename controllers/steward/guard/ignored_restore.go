@@ -6,6 +6,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -20,6 +21,23 @@ func IgnoresRestore(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	source := DatabaseSource(app, snap)
 	isBeingRestored := source != nil && !cnpg.HasStarted(snap.Database)
 	return !isBeingRestored && !ptr.Equal(source, app.Spec.Database.Restore)
+}
+
+// IgnoredRestore returns a problem if the restore field of a database or volume has no effect because other data already
+// exists. The pods keep running, but the Application is not Ready, so that nobody mistakes it for a restored one.
+func IgnoredRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
+	// A held cutover has its own advice, because removing the field would move the service to the existing database.
+	isIgnored := IgnoresRestore(app, snap) && cnpg.HasStarted(snap.Database) && CutoverWithoutRestore(app, snap) == nil
+	if s.Kind == kinds.Claim {
+		restore := app.Spec.Volume.Restore
+		isIgnored = restore != nil && snap.Claims[s.Name] != nil && !RestoresVolume(app, snap) &&
+			!ptr.Equal(restore, VolumeSource(app, snap))
+	}
+	if !isIgnored {
+		return nil
+	}
+	return status.Stalled("", v1alpha1.ReasonRestoreIgnored, "spec.%s.restore has no effect, because %s already exists "+
+		"and keeps its data. Remove the field, or restore into a second Application", s.Block, s.Ref)
 }
 
 // CutoverWithoutRestore blocks a cutover, the move of the workload to another database, if the target database would not

@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cutover"
@@ -118,6 +119,24 @@ func (c comparison) risks(ref kinds.Ref, change *preview.Change) []warning.Warni
 	if c.noCluster {
 		return nil
 	}
+	return append(c.ignoredRestores(ref), c.changeRisks(ref, change)...)
+}
+
+// ignoredRestores returns a warning if the restore field of a database or volume would have no effect.
+func (c comparison) ignoredRestores(ref kinds.Ref) (warnings []warning.Warning) {
+	app := c.after.app
+	for _, service := range []spec.DataService{spec.Database(app), spec.Volume(app)} {
+		if service.Ref != ref || !service.Managed {
+			continue
+		}
+		if ignored := guard.IgnoredRestore(app, c.after.snap, service); ignored != nil {
+			warnings = append(warnings, warning.Mistake("%s", ignored.Message))
+		}
+	}
+	return warnings
+}
+
+func (c comparison) changeRisks(ref kinds.Ref, change *preview.Change) []warning.Warning {
 	switch policy := change.Object.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy]; {
 	case change.Touches("metadata.annotations."+v1alpha1.AnnotationDeletionPolicy) && policy == string(v1alpha1.RetentionDelete):
 		return []warning.Warning{warning.Data("its data will be destroyed when it is removed from the spec or the " +

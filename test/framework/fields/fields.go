@@ -291,10 +291,8 @@ var (
 		{"volume.backup.keep", "3", snapshots, `{..env[?(@.name=="KEEP")].value}`, "3"},
 		{"volume.backup.enabled", "false", snapshots, "{.kind}", ""},
 		{"volume.shared", "false", workload, "{.spec.strategy.type} {.spec.replicas}", "Recreate 1"},
-		{"volume.restore", "{repository: old, time: '2020-01-01T00:00:00Z'}", itself, `{.status.conditions[?(@.type=="VolumeReady")].message}`,
-			"PersistentVolumeClaim shop-data is bound; it is not backed up; warning: " +
-				"spec.volume.restore has no effect, because the PersistentVolumeClaim already exists. " +
-				"Remove it, or restore into a second Application"},
+		{"volume.restore", "{repository: old, time: '2020-01-01T00:00:00Z'}", itself, `{.status.conditions[?(@.type=="VolumeReady")].reason}`,
+			"RestoreIgnored"},
 	}}
 	// Route changes a route that is implemented as an HTTPRoute, and the autoscaling settings.
 	Route = Sequence{"{tier: development, " + web + ", scaling: {minReplicas: 1, maxReplicas: 3}, route: {hostnames: [shop.example.com], gateway: {name: public}}}", []Change{

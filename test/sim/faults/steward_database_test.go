@@ -199,8 +199,9 @@ func dataLossScenarios() []scenario {
 			expectCondition(shopApplication, "Ready", "False ImagePullFailed"),
 		}},
 		{name: "database-restore-without-loss", before: start, steps: steps{
-			restore("{archive: other}"), expectReady(shopApplication),
-			expectMessage("DatabaseReady", "restore has no effect"),
+			restore("{archive: other}"), expectCondition(shopApplication, "Ready", "False RestoreIgnored"),
+			expectCondition(shopApplication, "WorkloadReady", "True Ready"),
+			restore("null"), expectReady(shopApplication),
 			expectField(databaseCluster, "{.metadata.generation}", "1"),
 		}},
 		{name: "database-in-a-new-cluster", before: empty, steps: steps{

@@ -110,8 +110,8 @@ func TestIgnoredRestoreHoldsNoServiceThatHasMoved(t *testing.T) {
 		s.do("edit", restoreFromCopy, "workload.image: "+repository+"2")
 		s.do("delete", "Deployment shop")
 		s.Expect(s.workloadDatabases()).To(ConsistOf("shop-db-app"))
-		s.Expect(s.isReady()).To(BeTrue())
-		s.Expect(s.condition("DatabaseReady").Message).To(ContainSubstring("spec.database.restore has no effect"))
+		s.Expect(s.condition("WorkloadReady").Reason).To(Equal("Ready"))
+		s.Expect(s.condition("Stalled").Message).To(ContainSubstring("spec.database.restore has no effect"))
 	})
 }
 

@@ -95,22 +95,6 @@ Last backup:   60m ago, by Application copy
 	g.Expect(load(t, c, "shop").Text(style)).To(HaveSuffix("\nDatabase:   Cluster shop-db; Cluster copy-db is wanted\n"))
 }
 
-func TestIgnoredRestoreComesFirst(t *testing.T) {
-	const shop = `{kind: Application, metadata: {namespace: payments, name: shop}, spec: {%[1]s: {restore: {time: a}}},
-  status: {%[1]s: {%[2]s}, conditions: [{type: %[3]s, status: %[4]q}]}}`
-	for manifest, want := range map[string]string{
-		fmt.Sprintf(shop, "database", "", "DatabaseReady", "True"):                    "has not restored its database>",
-		fmt.Sprintf(shop, "volume", "", "VolumeReady", "True"):                        "has not restored its volume>",
-		fmt.Sprintf(shop, "database", "restored: {time: a}", "DatabaseReady", "True"): "is not ready",
-		fmt.Sprintf(shop, "database", "", "DatabaseReady", "False"):                   "is not ready",
-	} {
-		c := clustertest.New(t).WithCRDs().Put(manifest)
-		g := NewWithT(t)
-		g.Expect(load(t, c, "shop").Text(style)).To(HavePrefix("<Application payments/shop " + want))
-		g.Expect(strings.HasPrefix(load(t, c).Text(style), "RESOURCE")).To(Equal(want == "is not ready"))
-	}
-}
-
 func TestWide(t *testing.T) {
 	g := NewWithT(t)
 	c := duringRollout(t)

@@ -44,7 +44,7 @@ func (s Style) age(t time.Time, suffix string) string {
 // Text formats the report as human-readable sections, separated by empty lines. The problems of the listed resources
 // come last, so that they remain visible on a terminal when the list is long.
 func (r *Report) Text(style Style) string {
-	sections := ignoredRestores(resource.Flatten(r.Roots), style)
+	var sections []string
 	listed := r.Roots
 	if r.detailed {
 		sections = append(sections, r.details(style)...)

@@ -125,16 +125,8 @@ func checkRestore(app *v1alpha1.Application, snap *live.Snapshot, major int) *st
 func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.Warning {
 	restore := app.Spec.Database.Restore
 	switch {
-	case restore == nil, !cnpg.HasStarted(snap.Database):
+	case restore == nil, !cnpg.HasStarted(snap.Database), guard.IgnoresRestore(app, snap):
 		return nil
-	// Do not suggest removing spec.database.restore here, because that would move the service to the existing database,
-	// which contains different data.
-	case guard.CutoverWithoutRestore(app, snap) != nil:
-		return nil
-	case guard.IgnoresRestore(app, snap):
-		return []warning.Warning{warning.Mistake(
-			"spec.database.restore has no effect, because the database already exists. Remove it, or restore into a " +
-				"second Application")}
 	case spec.Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
 		return []warning.Warning{warning.Hint("the database was restored from %s. Remove spec.database.restore, "+
 			"unless you want the same restore to run again if the database is deleted", restore.Archive)}

@@ -123,8 +123,8 @@ func restoreAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[stri
 	return map[string]string{guard.AnnotationRestore: guard.FormatRestore(source), guard.AnnotationRestoreState: state}
 }
 
-// restoreWarnings returns a warning if spec.volume.restore refers to a repository of another namespace, has no effect
-// on the existing claim, or can be removed because the restore has finished.
+// restoreWarnings returns a warning if spec.volume.restore refers to a repository of another namespace, or can be
+// removed because the restore has finished.
 func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.Warning {
 	volume := spec.Volume(app)
 	restore := app.Spec.Volume.Restore
@@ -136,12 +136,8 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.W
 		return []warning.Warning{warning.Data(
 			"spec.volume.restore.repository %s does not belong to this namespace, but its files are restored here. "+
 				"If that is not intended, correct the repository", restore.Repository)}
-	case claim == nil, guard.RestoresVolume(app, snap):
+	case claim == nil, guard.RestoresVolume(app, snap), !ptr.Equal(restore, guard.VolumeSource(app, snap)):
 		return nil
-	case !ptr.Equal(restore, guard.VolumeSource(app, snap)):
-		return []warning.Warning{warning.Mistake(
-			"spec.volume.restore has no effect, because the PersistentVolumeClaim already exists. Remove it, or " +
-				"restore into a second Application")}
 	case volume.Policy(claim.Annotations) != v1alpha1.RetentionRetain:
 		return []warning.Warning{warning.Hint("the volume was restored from %s. Remove spec.volume.restore, unless "+
 			"you want the same restore to run again if the PersistentVolumeClaim is deleted", restore.Repository)}

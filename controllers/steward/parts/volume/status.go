@@ -21,6 +21,7 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) 
 		return "", nil
 	}
 	claim := cmp.Or(snap.Claims[volume.Name], &live.Claim{})
+	ignored := guard.IgnoredRestore(app, snap, volume)
 	switch restoring := guard.VolumeRestoreProblem(app, snap); {
 	case claim.DeletionTimestamp != nil:
 		return "", guard.VolumeInDeletion(app, snap)
@@ -33,6 +34,8 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) 
 			volume.Ref)
 	case restoring != nil:
 		return "", restoring
+	case ignored != nil:
+		return "", ignored
 	case claim.Status.Phase == corev1.ClaimBound && snap.VolumeBackupSchedule(app) == "":
 		return volume.String() + " is bound; it is not backed up", rep.ClaimGrowth(app, snap, volume, app.Spec.Volume.Storage)
 	case claim.Status.Phase == corev1.ClaimBound:

@@ -152,7 +152,7 @@ func (t *team) deleteRows(ctx context.Context, production application) {
 		To(MatchRegexp(`NEW\norders +0 +0 +%d\n(writes +0 +0 +\d+\n)?These`, added))
 
 	t.run(ctx, "kubectl patch sapp "+second.name()+` --type=merge -p '{"spec": {"database": {"restore": {"time": null}}}}'`)
-	Expect(t.run(ctx, "kubectl terdut status --wait "+second.name())).To(HavePrefix("Application %s has not restored", second))
+	Expect(t.refused(ctx, "kubectl terdut status --wait "+second.name())).To(ContainSubstring(steward.ReasonRestoreIgnored))
 	t.run(ctx, "kubectl delete sapp "+second.name())
 }
 
