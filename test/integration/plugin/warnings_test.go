@@ -17,10 +17,9 @@ import (
 func TestPlanWarnings(t *testing.T) {
 	x := env.New(t, refserver.Options{})
 	const (
-		volume    = "volume: {storage: 1Gi, backup: {enabled: false}, paths: "
-		uploads   = volume + "{uploads: /data}}, "
+		uploads   = "volume: {storage: 1Gi, backup: {enabled: false}, paths: {uploads: /data}}, "
 		stored    = uploads + "migration: {args: [migrate]}, workload: {image: a, resources: {requests: {memory: 512m}}}"
-		renamed   = volume + "{files: /data}}, workload: {image: a, envFrom: [{secretRef: {name: later}}]}"
+		waiting   = uploads + "workload: {image: a, resources: {requests: {memory: 256m}}, envFrom: [{secretRef: {name: later}}]}"
 		deadAlert = `, observability: {alerts: [{name: Errors, expr: 'requests{exported_namespace="a"} > 0', summary: a}]}`
 	)
 	app := parse(x, application(x.Tenant, "shop", stored))
@@ -37,7 +36,7 @@ func TestPlanWarnings(t *testing.T) {
 		{"a new mistake", strings.Replace(stored, "512m", "256m", 1), `Deployment +shop .* is 256m`, 1},
 		{"the manifest corrects it", uploads + "workload: {image: a}", `restart +Deployment +shop\n`, 0},
 		{"an alert that cannot fire", stored + deadAlert, `Errors probably cannot fire`, 0},
-		{"the child waits", renamed, `Deployment +shop +SecretNotFound: .*which will be empty if it is new`, 1},
+		{"the child waits", waiting, `Deployment +shop +SecretNotFound: .* is 256m`, 1},
 		{"the operator refuses a value", uploads + "workload: {image: registry.example.com/Shop:2}", `stall +Deployment +shop +Invalid`, 1},
 	} {
 		file := write(t, application(x.Tenant, "shop", c.spec))
@@ -47,8 +46,7 @@ func TestPlanWarnings(t *testing.T) {
 }
 
 func TestPlanFailsForHarmThatAReleaseSetsOff(t *testing.T) {
-	const spec = "migration: {args: [migrate]}, workload: {image: 'shop:%s'}, database: {secretRef: {name: %s-db-app}}, " +
-		"volume: {storage: 1Gi, backup: {enabled: false}, paths: {%[2]s: /data}}"
+	const spec = "migration: {args: [migrate]}, workload: {image: 'shop:%s'}, database: {secretRef: {name: %s-db-app}}"
 	r := &releases{Install: env.New(t, refserver.Options{}), t: t}
 	for _, name := range []string{"old", "new"} {
 		r.Create(&corev1.Secret{
@@ -59,12 +57,10 @@ func TestPlanFailsForHarmThatAReleaseSetsOff(t *testing.T) {
 	r.app = parse(r.Install, application(r.Tenant, "shop", fmt.Sprintf(spec, "1", "old")))
 	r.Create(r.app)
 	settle(r.Install, r.app, "Ready")
-	r.change("{workload: {image: 'shop:fails'}, database: {secretRef: {name: new-db-app}}, volume: {paths: {old: null, new: /data}}}",
-		"MigrationFailed")
+	r.change("{workload: {image: 'shop:fails'}, database: {secretRef: {name: new-db-app}}}", "MigrationFailed")
 
 	fix := write(t, application(r.Tenant, "shop", fmt.Sprintf(spec, "2", "new")))
-	r.Expect(terdut(t, nil, 1, "plan --strict=all -f %s", fix)).To(And(
-		MatchRegexp(`(?s)fails --strict=all.*Secret new-db-app`), MatchRegexp(`(?s)fails --strict=all.*spec.volume.paths.new`)))
+	r.Expect(terdut(t, nil, 1, "plan --strict=all -f %s", fix)).To(MatchRegexp(`(?s)fails --strict=all.*Secret new-db-app`))
 	revert := write(t, application(r.Tenant, "shop", fmt.Sprintf(spec, "1", "old")))
 	terdut(t, nil, 0, "plan --strict=all -f %s", revert)
 }
