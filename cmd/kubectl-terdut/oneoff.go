@@ -43,6 +43,8 @@ func (p *plugin) runCommand() *cobra.Command {
 			return errors.New("put a command after --, as in: kubectl terdut run shop -it -- sh")
 		case command.Detach && command.Stdin:
 			return errors.New("a detached command cannot read input. Remove either --detach, or -i and -t")
+		case command.TTY && command.KeepEntrypoint:
+			return errors.New("-t cannot keep the entrypoint. Remove --keep-entrypoint, and put the entrypoint before your command")
 		case command.TTY && !p.hasTerminal():
 			return errors.New("-t requires standard input and output to be a terminal. In a pipe, use -i without -t")
 		}

@@ -44,6 +44,9 @@ func command(args []string) error {
 	if len(args) > 0 && args[0] == "wait" {
 		return waitForAddresses(context.Background(), args[1:], os.Stdout)
 	}
+	if len(args) > 0 && args[0] == "idle" {
+		return idle(args[1:])
+	}
 	s := parse()
 	switch {
 	case flag.NArg() > 0:

@@ -126,7 +126,6 @@ func commandPod(
 	main.Ports = nil
 	main.Stdin = command.Stdin
 	main.StdinOnce = command.Stdin
-	main.TTY = command.TTY
 	main.Args = verbatim(command.Args)
 	if !command.KeepEntrypoint {
 		main.Command = main.Args

@@ -70,7 +70,7 @@ func (s *session) checkStart(ctx context.Context) (*delay, error) {
 	if ended := state.Terminated; ended != nil && (ended.Reason == "StartError" || ended.Reason == "ContainerCannotRun") {
 		// Strip the prefixes that the container runtime adds to the message.
 		cause := ended.Message[max(strings.Index(ended.Message, `exec: "`), 0):]
-		return nil, fmt.Errorf("the command cannot start. Check that the executable exists in the image: %s", cause)
+		return nil, fmt.Errorf("%w: %s", errNoProgram, cause)
 	}
 	if how := podstate.Stopped(s.pod); how != "" {
 		return nil, s.stopped(ctx, how)

@@ -23,8 +23,7 @@ import (
 )
 
 // Run runs a one-off command with the image, environment variables, files and volume of the Application's running
-// revision. The command is started as the container's main process instead of with exec, because the image may not
-// contain a shell or any other program that could keep the container alive.
+// revision. Unless the command has a terminal, it is the container's main process, and its output is the pod's log.
 func (r *Runner) Run(ctx context.Context, command Command) error {
 	if err := checkRunning(r.App); err != nil {
 		return err
@@ -47,6 +46,9 @@ func (r *Runner) Run(ctx context.Context, command Command) error {
 	if err != nil {
 		return err
 	}
+	if command.TTY {
+		return r.console(ctx, template, shared, command.Args)
+	}
 	var detached string
 	err = r.inPod(ctx, "run", template, func(ctx context.Context, s *session) error {
 		switch {
@@ -54,8 +56,6 @@ func (r *Runner) Run(ctx context.Context, command Command) error {
 			s.isDetached = true
 			detached = s.job.Name
 			return nil
-		case command.TTY:
-			return s.console(ctx)
 		case command.Stdin:
 			return s.feedAndFollow(ctx)
 		}
@@ -170,7 +170,7 @@ func (s *session) feedAndFollow(ctx context.Context) error {
 	fed := make(chan struct{})
 	go func() {
 		defer close(fed)
-		if _, err := own.attach(ctx, podstream.IO{Out: io.Discard, Err: io.Discard}); err != nil {
+		if err := own.feed(ctx); err != nil {
 			own.abort(err)
 		}
 	}()
@@ -186,43 +186,17 @@ func (s *session) feedAndFollow(ctx context.Context) error {
 	return result
 }
 
-// console attaches the user's terminal to the command, and returns the command's result.
-func (s *session) console(ctx context.Context) error {
-	if s.state().Terminated != nil {
-		return s.follow(ctx)
-	}
-	s.Status.Say("Connected to pod %s for at most %s. If you see no prompt, press Enter.", s.pod.Name, s.Limit)
-	var cursor logs.Cursor
-	if err := s.printLog(ctx, &cursor, false); err != nil {
-		return s.broken(ctx, err)
-	}
-	wasAttached, err := s.attach(ctx, podstream.IO{Out: s.output(), TTY: true})
-	switch {
-	case err != nil:
-		return err
-	case wasAttached:
-		err = s.awaitEnd(ctx, nil)
-	default:
-		err = s.printLog(ctx, &cursor, false)
-	}
-	if err != nil {
-		return err
-	}
-	return s.outcome()
-}
-
-// attach connects the user's input to the command until either of them ends, and reports whether it could attach. It
-// returns false without an error if the command had already terminated.
-func (s *session) attach(ctx context.Context, streams podstream.IO) (bool, error) {
+// feed connects the user's input to the command until either of them ends. It returns nil if the command had already
+// terminated.
+func (s *session) feed(ctx context.Context) error {
 	input := &watchedReader{Reader: s.In}
-	streams.In = input
-	switch err := s.Streams.Attach(ctx, s.container(), streams); {
+	switch err := s.Streams.Attach(ctx, s.container(), podstream.IO{In: input, Out: io.Discard, Err: io.Discard}); {
 	case err == nil:
-		return true, nil
+		return nil
 	case input.wasRead.Load(), apierrors.IsForbidden(err):
-		return false, s.broken(ctx, err)
+		return s.broken(ctx, err)
 	default:
-		return false, s.awaitEnd(ctx, err)
+		return s.awaitEnd(ctx, err)
 	}
 }
 

@@ -42,6 +42,7 @@ const (
 var (
 	// ErrInterrupted is returned when the context of a command is cancelled, for example by Ctrl-C.
 	ErrInterrupted = errors.New("interrupted")
+	errNoProgram   = errors.New("the command cannot start. Check that the executable exists in the image")
 	errBroken      = errors.New("the connection to the pod broke, so the command may have done only part of its work")
 )
 
@@ -220,7 +221,7 @@ func (s *session) cleanUp(ctx context.Context, result error) error {
 			s.job.Name, seconds(lease))
 		return result
 	}
-	if hasEnded {
+	if hasEnded || errors.Is(result, errNoProgram) {
 		return result
 	}
 	if s.awaitRemoval(ctx) != nil {

@@ -40,6 +40,8 @@ type world struct {
 	// If creationFailure is set, Jobs get a FailedCreate Event with this message instead of a pod.
 	creationFailure string
 	isOffline       atomic.Bool
+	// missingProgram is a program that the image lacks.
+	missingProgram string
 	// program simulates psql or pg_dump. It runs only after failedConnects connection attempts have failed.
 	program        func(streams podstream.IO) error
 	failedConnects int
@@ -100,6 +102,9 @@ func (w *world) Create(ctx context.Context, o client.Object, _ ...client.CreateO
 	pod := podOf(o)
 	main := o.(*batchv1.Job).Spec.Template.Spec.Containers[0]
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: main.Name, Image: main.Image, State: w.first}}
+	if slices.Contains(main.Command, w.missingProgram) {
+		pod.Status.ContainerStatuses[0].State = ended(128, "StartError")
+	}
 	return w.Client.Create(ctx, pod)
 }
 

@@ -36,7 +36,7 @@ func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, facts *
 		account.WithImagePullSecrets(child.LocalReferences(facts.PullSecrets)...)
 	}
 	variables := renderConfigMap(app, app.Name, appVariables(app))
-	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(commandAnnotations(app, snap))
+	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(commandAnnotations(snap))
 	if !createsOwnSecret(app, snap) {
 		return []child.Child{{Ref: kinds.ServiceAccount.Named(app.Name), Object: account}, variables}
 	}

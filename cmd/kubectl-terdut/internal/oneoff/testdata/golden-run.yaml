@@ -52,7 +52,6 @@ spec:
             memory: 128Mi
         stdin: true
         stdinOnce: true
-        tty: true
         volumeMounts:
         - mountPath: /media
           name: data
