@@ -232,12 +232,12 @@ func TestPipelineReleases(t *testing.T) {
 	}
 	p.Expect(p.head()).To(Equal(head))
 
-	t.Log("an edit that is not committed, or that destroys data, is not released")
-	p.as(teamMember, "git pull; sed -i /database:/d deploy/base/application.yaml")
+	t.Log("an edit that is not committed, or that endangers data, is not released")
+	p.as(teamMember, "git pull; sed -i 's/database: {/&deletionPolicy: Delete, /' deploy/base/application.yaml")
 	_, err = p.attempt(teamMember, "deploy/release.sh staging 3")
 	p.Expect(err).To(MatchError(ContainSubstring("commit your manifests")))
 	fourth := p.push("")
-	p.Expect(p.release(fourth)).To(MatchError(ContainSubstring("DATA IS DESTROYED")))
+	p.Expect(p.release(fourth)).To(MatchError(ContainSubstring("its data will be destroyed")))
 	p.Expect(p.head()).To(Equal(fourth))
 }
 
