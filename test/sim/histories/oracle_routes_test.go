@@ -38,6 +38,8 @@ type routeRecord struct {
 	lastKind  string
 	// serviceReset is the last time that a user deleted the Service or removed its annotations.
 	serviceReset time.Time
+	// servedRoutes maps the number of a revision to the route with which it last served.
+	servedRoutes map[int64]servedRoute
 }
 
 // protectionInSpec returns the filter names and annotation keys in a route spec. route may be nil.
@@ -103,6 +105,7 @@ func (o *oracle) readyImages() sets.Set[string] {
 func (o *oracle) beforeUserReset(object *unstructured.Unstructured) {
 	if object.GetKind() == "Service" && object.GetName() == "shop" {
 		o.serviceReset = time.Now()
+		o.servedRoutes = nil
 	}
 }
 
@@ -158,7 +161,6 @@ func (o *oracle) noteEdit(spec *steward.ApplicationSpec, isReset bool) {
 	if len(routes) == 1 {
 		removed = removed.Intersection(protectionOf(routes[0]))
 	}
-	isFilter := func(safeguard string) bool { return strings.HasPrefix(safeguard, "filter") }
 	withOldRoute := spec.DeepCopy()
 	withOldRoute.Route = o.seenSpec.Route
 	switch {
@@ -183,10 +185,12 @@ func (o *oracle) afterReconcile(isComplete bool) {
 	}
 	condition := o.condition("RouteReady")
 	o.isUnfinished = !isComplete || o.routeIsStalled()
+	o.noteServedRoute()
 	routes := o.routes()
 	if o.isUnfinished || condition.Status != metav1.ConditionTrue || len(routes) != 1 || o.sibling() != nil {
 		return
 	}
+	o.checkRollbackProtection(routes[0])
 	if kept := o.immediateRemovals.Intersection(protectionOf(routes[0])); len(kept) > 0 {
 		o.violate("15 a removal without a release waits", "the route still has %v", sets.List(kept))
 	}
