@@ -92,9 +92,9 @@ modules:
       # it, backups of an existing volume wait until the volume's workload restarts. Do not enable it on OpenShift.
       # See docs/operate/clouds.md.
       selinux: false
-      # -- Name of the Secret that contains the password for volume backups, under the key `password`. The Secret must
-      # exist in every namespace that has a volume, and `backupStore` must also be set. Keep a copy of the password
-      # outside the cluster. Required with `backupStore`; `none` turns volume backups off.
+      # -- Name of the Secret that contains the password for backups of volumes and generated keys, under the key
+      # `password`. The Secret must exist in every namespace that has either, and `backupStore` must also be set. Keep a
+      # copy of the password outside the cluster. Required with `backupStore`; `none` turns these backups off.
       volumeBackupSecret: ""
       # -- Image of the Jobs that back up and restore volumes. It must contain restic 0.18 or later and BusyBox.
       # Default: `docker.io/restic/restic:0.18.1`.

@@ -34,6 +34,8 @@ const (
 	ConditionNetworkReady = "NetworkReady"
 	// ConditionVolumeBackupReady reports on the volume backups. It does not affect Ready.
 	ConditionVolumeBackupReady = "VolumeBackupReady"
+	// ConditionKeyBackupReady reports on the backup of the generated keys. It does not affect Ready.
+	ConditionKeyBackupReady = "KeyBackupReady"
 )
 
 // These are the reasons of an Application's conditions. docs/troubleshooting.md explains each reason that indicates a

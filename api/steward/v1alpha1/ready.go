@@ -12,7 +12,8 @@ const (
 // Application.
 func IsAdvisory(conditionType string) bool {
 	switch conditionType {
-	case ConditionBackupReady, ConditionVolumeBackupReady, ConditionRestoreVerified, ConditionMonitoringReady:
+	case ConditionBackupReady, ConditionVolumeBackupReady, ConditionKeyBackupReady, ConditionRestoreVerified,
+		ConditionMonitoringReady:
 		return true
 	}
 	return false

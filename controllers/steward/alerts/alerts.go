@@ -86,6 +86,8 @@ type Parts struct {
 	CacheCapacity int64
 	// VolumeBackups describes the backups of the volume. It is nil if the volume is not backed up.
 	VolumeBackups *VolumeBackups
+	// KeyBackupFailed is true if the generated keys could not be backed up.
+	KeyBackupFailed bool
 	// TestAlert is the start time of a test alert that a user has requested. It is zero if there is none.
 	TestAlert time.Time
 	// DataLost and BackupStoreLost are true if the operator has observed that stored data or the backup store is gone.
@@ -159,6 +161,9 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 	}
 	if parts.LacksBackups {
 		rules = append(rules, noBackups)
+	}
+	if parts.KeyBackupFailed {
+		rules = append(rules, keyBackupFailed)
 	}
 	rules = append(rules, drillAlerts(parts.Drill)...)
 	if parts.Cache {

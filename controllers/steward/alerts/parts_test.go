@@ -66,6 +66,7 @@ func TestParts(t *testing.T) {
 		"the volume has room":                {rules(Parts{Claims: []string{"a", "b"}}), free("b", "16"), ""},
 		"a volume has a recent backup":       {rules(Parts{VolumeBackups: &VolumeBackups{Schedule: "0 2 * * *", Since: time.Unix(0, 0)}}), `up{job="a"} 1x15`, ""},
 		"the backup of a volume fails":       {rules(Parts{VolumeBackups: &VolumeBackups{Since: time.Unix(0, 0), Failed: true}}), `up{job="a"} 1x15`, "VolumeBackupFailed"},
+		"the backup of the keys fails":       {rules(Parts{KeyBackupFailed: true}), `up{job="a"} 1x15`, "KeyBackupFailed"},
 		"the cache is full":                  {rules(Parts{Cache: true, CacheCapacity: 100}), memory + "91x15", "CacheNearlyFull"},
 		"the cache has room":                 {rules(Parts{Cache: true, CacheCapacity: 100}), memory + "89x15", ""},
 		"no server of a failover is ready":   {For(other, nil, Parts{Cache: true}), `kube_statefulset_status_replicas_ready{statefulset="rfr-payments-cache"} 0x15`, "CacheDown"},

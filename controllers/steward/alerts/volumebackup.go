@@ -52,3 +52,9 @@ func volumeBackupAlerts(backups *VolumeBackups) []rule {
 		description: describe,
 	})
 }
+
+var keyBackupFailed = rule{
+	name: "KeyBackupFailed", severity: warning, lasting: "10m", expr: "vector(1)",
+	summary:     "the generated keys of $app are not backed up",
+	description: "The KeyBackupReady condition in " + describeApplication + " shows the cause.",
+}

@@ -77,6 +77,8 @@ func parts(
 			observe: func() (string, error) { return backup.DatabaseStatus(app, snap, &facts.Backup) }},
 		{condition: v1alpha1.ConditionVolumeBackupReady,
 			observe: func() (string, error) { return backup.VolumeStatus(app, snap) }},
+		{condition: v1alpha1.ConditionKeyBackupReady,
+			observe: func() (string, error) { return backup.KeysStatus(app, snap, &facts.Keys) }},
 		{condition: v1alpha1.ConditionRestoreVerified,
 			observe: func() (string, error) { return drill.Status(&facts.Drill) }},
 		{condition: v1alpha1.ConditionMonitoringReady,
@@ -98,6 +100,7 @@ func observe(
 	}
 	database.Announce(w, app, snap)
 	migration.Announce(w, app, snap, choice)
+	backup.RequeueForKeyAlert(w, app, snap, &facts.Keys)
 	for _, p := range parts(ctx, reader, app, snap, choice, facts, rep) {
 		message, err := p.state(app, rep)
 		var problem *status.Error
@@ -162,11 +165,10 @@ func (p part) state(app *v1alpha1.Application, rep *report.Report) (string, erro
 }
 
 // isExpectedWait reports whether the error of a child is a harmless wait that should not appear in its condition. That
-// is the case while a failed volume backup is being replaced, and while the process that the child belongs to is
-// stopped.
+// is the case while a restic Job is being replaced, and while the process that the child belongs to is stopped.
 func isExpectedWait(app *v1alpha1.Application, rep *report.Report, err error) bool {
 	problem, known := errors.AsType[*status.Error](err)
-	if known && problem.Condition == v1alpha1.ConditionVolumeBackupReady {
+	if known && (problem.Condition == v1alpha1.ConditionVolumeBackupReady || problem.Condition == v1alpha1.ConditionKeyBackupReady) {
 		return problem.Reason == v1alpha1.ReasonProgressing
 	}
 	if known && problem.Reason == v1alpha1.ReasonProgressing && !app.Spec.Suspended {

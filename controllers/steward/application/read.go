@@ -45,6 +45,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		func() error { return route.Read(ctx, reader, app, snap, &facts.Route) },
 		func() error { return volume.Read(ctx, reader, app, snap) },
 		func() error { return backup.Read(ctx, reader, app, snap, &facts.Backup) },
+		func() error { return backup.ReadKeys(ctx, reader, app, snap, &facts.Keys) },
 		func() error { return monitoring.Read(ctx, reader, app, snap, &facts.Monitoring) },
 	} {
 		if err = read(); err != nil {

@@ -35,6 +35,7 @@ type Facts struct {
 	Cutover    cutover.Facts
 	Route      route.Facts
 	Backup     backup.Facts
+	Keys       backup.KeyFacts
 	Monitoring monitoring.Facts
 	// RouteNow is the desired state of the route as decided during the read phase, before any child is written.
 	RouteNow *route.Decision
@@ -67,6 +68,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionWorkloadReady, process.RenderWorkload(app, snap, choice, running, &facts.Process)),
 		under(v1alpha1.ConditionVolumeReady, volume.RenderRestore(app, snap)),
 		under(v1alpha1.ConditionVolumeBackupReady, backup.RenderVolume(app, snap)),
+		under(v1alpha1.ConditionKeyBackupReady, backup.RenderKeys(app, snap, &facts.Keys)),
 		under(v1alpha1.ConditionMigrationReady, migration.Render(app, snap, choice, running, &facts.Migration)),
 		under(v1alpha1.ConditionWorkersReady, process.RenderWorkers(app, snap, choice, running)),
 		under(v1alpha1.ConditionJobsReady, process.RenderJobs(app, snap, choice, running)),

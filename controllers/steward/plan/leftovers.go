@@ -117,7 +117,7 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 		change.Notes = []string{"it keeps serving until the route no longer sends requests to it"}
 	case step.Kind == kinds.LogicalDatabase:
 		change.Notes = []string{"only the Kubernetes object is deleted, and no data or extension is dropped"}
-	case step.Ref == spec.VolumeBackupJob(c.after.app):
+	case isBackup(c.after.app, step.Ref):
 		return nil
 	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != database.ImageCheckRef(c.after.app):
 		return change

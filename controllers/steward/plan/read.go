@@ -127,7 +127,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 		}
 		// Omit children that are not a lasting result of the spec. Backups are triggered by the state of the existing
 		// backups, and the Job that checks a new PostgreSQL image leaves nothing behind.
-		if c.Kind == kinds.Backup || c.Ref == spec.VolumeBackupJob(app) || c.Ref == database.ImageCheckRef(app) {
+		if isBackup(app, c.Ref) || c.Ref == database.ImageCheckRef(app) {
 			continue
 		}
 		res := out.results.CheckNeeds(c)
@@ -185,4 +185,9 @@ func (c indexed) List(ctx context.Context, list client.ObjectList, options ...cl
 		uses := func(app client.Object) bool { return slices.Contains(live.SourcesOf(app), wanted.Value) }
 		return uses(o) && (planned == nil || uses(apply.As[v1alpha1.Application](planned)))
 	})
+}
+
+// isBackup reports whether a child is a single run of a backup.
+func isBackup(app *v1alpha1.Application, ref kinds.Ref) bool {
+	return ref.Kind == kinds.Backup || ref == spec.VolumeBackupJob(app) || ref == spec.KeyBackupJob(app)
 }

@@ -37,11 +37,14 @@ const (
 const ChownDenied = "owners-refused"
 
 // These are the embedded shell scripts. A pod runs CommonScript, followed by either BackupScript or RestoreScript.
+// KeysScript writes the generated keys into the directory that BackupScript then saves.
 var (
 	//go:embed common.sh
 	CommonScript string
 	//go:embed backup.sh
 	BackupScript string
+	//go:embed keys.sh
+	KeysScript string
 	//go:embed restore.sh
 	RestoreScript string
 )

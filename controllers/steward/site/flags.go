@@ -43,8 +43,8 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 	flags.BoolVar(&s.SELinux, "steward-selinux", false,
 		"run all pods that share a volume at the same SELinux level. Backups of an existing volume wait until its workload restarts")
 	flags.Func("steward-volume-backup-secret",
-		"`name` of the Secret with the password for volume backups (key: password), or none to turn them off. Each "+
-			"namespace with a volume needs it", s.setVolumeBackupSecret)
+		"`name` of the Secret with the password for backups of volumes and generated keys (key: password), or none to "+
+			"turn them off. Each namespace with either needs it", s.setVolumeBackupSecret)
 	flags.StringVar(&s.ResticImage, "steward-restic-image", "",
 		"restic image for volume backups. Empty means "+DefaultResticImage)
 	flags.StringVar(&s.SharedStorageClass, "steward-shared-storage-class", "",

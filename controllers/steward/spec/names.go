@@ -78,6 +78,11 @@ func VolumeBackupJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".backup-now")
 }
 
+// KeyBackupJob returns a reference to the Job that backs up the generated keys.
+func KeyBackupJob(app *v1alpha1.Application) kinds.Ref {
+	return kinds.Job.Named(app.Name + ".keys")
+}
+
 // VolumeRestoreJob returns a reference to the Job that restores a backup into a new PersistentVolumeClaim.
 func VolumeRestoreJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".restore")

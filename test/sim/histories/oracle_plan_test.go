@@ -75,7 +75,8 @@ func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
 	child := cmp.Or(after, before)
 	name := child.GetKind() + " " + child.GetName()
 	switch kind := child.GetKind(); {
-	case kind == "Backup", kind == "ControllerRevision", name == "Job shop-db-image", name == "Job shop.backup-now", isDrillObject(child):
+	case kind == "Backup", kind == "ControllerRevision", name == "Job shop-db-image", name == "Job shop.backup-now",
+		name == "Job shop.keys", isDrillObject(child):
 	case kind == "Job" && before == nil:
 		o.written[name] = preview.Run
 	case kind == "Job":

@@ -404,8 +404,8 @@
   foundBy: Replay/^32$
   what: A new claim writes to the repository of its predecessor.
   file: controllers/steward/parts/volume/repository.go
-  old: 'name, created, spec.Digest([]byte(claim.UID)))'
-  new: 'name, created[:0], "")'
+  old: 'name, begun.UTC().Format("20060102t150405"), spec.Digest([]byte(uid)))'
+  new: 'name, "", "")'
 - name: pods-on-an-empty-successor
   package: histories
   foundBy: Replay/^36$

@@ -122,11 +122,14 @@ func renderJob(app *v1alpha1.Application, snap *live.Snapshot, subject string) [
 	madeFor := repositoryName(app, snap) + " " + subject
 	job := volume.OneShotJob(app, snap, spec.VolumeBackupJob(app), madeFor, jobSpec(app, snap, subject), existing)
 	job.After = []kinds.Ref{spec.VolumeBackupCronJob(app)}
-	failure := live.JobCondition(existing, batchv1.JobFailed)
-	if failure != nil && snap.Now.Sub(failure.LastTransitionTime.Time) >= volumeRetryInterval {
-		job.Obsolete = true
-	}
+	job.Obsolete = job.Obsolete || isDueForRetry(snap, existing)
 	return []child.Child{job}
+}
+
+// isDueForRetry reports whether a restic Job failed at least volumeRetryInterval ago. The Job may be nil.
+func isDueForRetry(snap *live.Snapshot, job *batchv1.Job) bool {
+	failure := live.JobCondition(job, batchv1.JobFailed)
+	return failure != nil && snap.Now.Sub(failure.LastTransitionTime.Time) >= volumeRetryInterval
 }
 
 // jobSpec returns the spec of a Job that backs up the volume with restic. The subject parameter identifies the reason

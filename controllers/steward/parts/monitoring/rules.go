@@ -89,6 +89,7 @@ func watchedParts(
 	}
 	parts.MayDrain = drainingDeployments(app, snap, choice, running)
 	parts.VolumeBackups = backup.VolumeAlerts(app, snap)
+	parts.KeyBackupFailed = backup.KeysHaveFailed(app)
 	parts.Migration, parts.MigrationFailed = watchedMigration(app, snap, choice)
 	parts.RolledBack = choice.RollbackTo != 0 && choice.Rejection == ""
 	parts.RolloutFailed = !parts.RolledBack && choice.HasTimedOut(app, snap, choice.Run)

@@ -35,9 +35,11 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	backsUp := snap.VolumeBackupSchedule(app) != ""
 	restores := guard.RestoresVolume(app, snap)
 	if backsUp || restores {
-		if err := errors.Join(readStore(ctx, reader, app, snap), readLimitRanges(ctx, reader, app, snap)); err != nil {
+		digest, err := ReadResticInputs(ctx, reader, app, snap)
+		if err != nil {
 			return err
 		}
+		snap.Volume.StoreDigest = digest
 	}
 	var errs error
 	load := func(ref kinds.Ref, wanted bool) client.Object {
@@ -79,24 +81,27 @@ func confirmPendingRestore(ctx context.Context, reader *live.Reader, app *v1alph
 	return err
 }
 
-// readStore adds the bucket configuration of the ObjectStore to the snapshot, and records whether the restic password
-// exists.
-func readStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (err error) {
+// ReadResticInputs adds everything that a restic Job is rendered from to the snapshot: the namespace's LimitRanges, the
+// bucket configuration of the ObjectStore, and whether the password exists. It returns the [live.PlaceDigest] of the
+// ObjectStore, or "" if there is none.
+func ReadResticInputs(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+) (digest string, err error) {
+	err = readLimitRanges(ctx, reader, app, snap)
 	settings := snap.VolumeSite()
-	if settings.BackupStore == "" || settings.VolumeBackupSecret == "" {
-		return nil
+	if err != nil || settings.BackupStore == "" || settings.VolumeBackupSecret == "" {
+		return "", err
 	}
 	snap.Volume.HasPassword, err = hasPassword(ctx, reader, app, settings.VolumeBackupSecret)
 	if err != nil {
-		return err
+		return "", err
 	}
 	store, err := reader.ObjectStore(ctx, app, settings.BackupStore)
 	if store == nil {
-		return err
+		return "", err
 	}
-	snap.Volume.StoreDigest = live.PlaceDigest(settings.BackupStore, store)
 	snap.Volume.Store, err = decodeStore(settings.BackupStore, store)
-	return err
+	return live.PlaceDigest(settings.BackupStore, store), err
 }
 
 // decodeStore extracts the bucket configuration from the unstructured content of an ObjectStore.

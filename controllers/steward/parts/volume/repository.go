@@ -2,6 +2,9 @@ package volume
 
 import (
 	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -32,6 +35,16 @@ func Repository(app *v1alpha1.Application, claim *live.Claim) string {
 	if place := live.PlaceOf(claim.Annotations); place.MovedAt.After(begun) {
 		begun = place.MovedAt
 	}
-	created := begun.UTC().Format("20060102t150405")
-	return fmt.Sprintf("%s-%s-%.6s", name, created, spec.Digest([]byte(claim.UID)))
+	return uniqueRepository(name, begun, claim.UID)
+}
+
+// KeyRepository returns the name of the restic repository that stores the generated keys. A recreated Application uses a
+// new repository, so that the keys of a service that starts empty cannot displace the earlier ones.
+func KeyRepository(app *v1alpha1.Application) string {
+	name := repositoryPrefix + spec.FolderName(app.Namespace, app.Name+"-keys")
+	return uniqueRepository(name, app.CreationTimestamp.Time, app.UID)
+}
+
+func uniqueRepository(name string, begun time.Time, uid types.UID) string {
+	return fmt.Sprintf("%s-%s-%.6s", name, begun.UTC().Format("20060102t150405"), spec.Digest([]byte(uid)))
 }
