@@ -150,7 +150,7 @@ var (
 		{"workload.nodeSelector", "{a: b}", workload, "{..nodeSelector.a}", "b"},
 		{"workload.tolerations", "[{key: a, operator: Exists}]", workload, "{..tolerations[*].key}", "a"},
 		{"workload.priorityClassName", "high", workload, "{..priorityClassName}", "high"},
-		{"workload.generate", "[{name: SECRET_KEY, format: hex}]", workload, container + ".envFrom[0].secretRef.name}", "shop.secret-key"},
+		{"workload.generate", "[{name: SECRET_KEY, format: hex}]", workload, container + ".envFrom[-1].secretRef.name}", "shop.secret-key"},
 		{"workload.scratch", "[{name: shm, path: /dev/shm, memory: true, size: 64Mi}]", workload, "{..emptyDir.sizeLimit}", "64Mi"},
 		{"workload.serviceAccountAnnotations", "{a: b}", "v1 ServiceAccount shop", "{.metadata.annotations.a}", "b"},
 		{"network.allowFrom[].application", "[{application: web}]", isolation, allowed + ".podSelector.matchLabels.*}", "web"},
@@ -194,7 +194,7 @@ var (
 			workload, "{..volumeAttributes.secretProviderClass}", "vault"},
 	}}
 	// Data changes the database, the cache and the queue.
-	Data = Sequence{"{tier: development, database: {}, cache: {}, queue: {}}", []Change{
+	Data = Sequence{"{tier: development, database: {deletionPolicy: Delete}, cache: {deletionPolicy: Delete}, queue: {deletionPolicy: Delete}}", []Change{
 		{"database.version", "'17'", postgres, "{.spec.imageName}", "ghcr.io/cloudnative-pg/postgresql:17-standard-trixie"},
 		{"database.size", "medium", postgres, "{.spec.resources.limits.memory}", "2Gi"},
 		{"database.storage", "20Gi", postgres, "{.spec.storage.size}", "20Gi"},
@@ -218,7 +218,7 @@ var (
 		{"queue.deletionPolicy", "Retain", rabbit, policy, "Retain"},
 	}}
 	// Processes changes the migration, the workers, the scheduled jobs and the volume.
-	Processes = Sequence{"{tier: development, " + web + ", migration: {args: [migrate]}, volume: {storage: 1Gi, paths: {media: /media}}}", []Change{
+	Processes = Sequence{"{tier: development, " + web + ", migration: {args: [migrate]}, volume: {storage: 1Gi, paths: {media: /media}, deletionPolicy: Delete}}", []Change{
 		{"migration.image", "other:1", migration, "{..containers[0].image}", "other:1"},
 		{"migration.command", "[run]", migration, "{..containers[0].command[*]}", "run"},
 		{"migration.args", "[now]", migration, "{..containers[0].args[*]}", "now"},
