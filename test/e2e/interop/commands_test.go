@@ -36,6 +36,9 @@ var _ = Describe("kubectl terdut", Label("commands"), Ordered, ContinueOnFailure
 	commandJobs := func(ctx context.Context) string {
 		return cluster.Kubectl(ctx, "get jobs -o name -l", steward.LabelCommand, "-n", namespace)
 	}
+	consoleLog := func(ctx context.Context) string {
+		return cluster.Kubectl(ctx, "logs -c shop --tail=-1 -l", steward.LabelCommand, "-n", namespace)
+	}
 	sleepingQueries := func(ctx context.Context) string {
 		return shop.sql(ctx, "select count(*) from pg_stat_activity where wait_event = 'PgSleep'")
 	}
@@ -80,6 +83,7 @@ var _ = Describe("kubectl terdut", Label("commands"), Ordered, ContinueOnFailure
 		w := alice.openWindow(ctx)
 		w.enter(ctx, "kubectl terdut run shop -it -- sh", "Connected to pod")
 		w.enter(ctx, `while [ "$(stty size)" = "0 0" ]; do sleep 1; done; echo "$APP_NAME in $(stty size)"`, "shop in 40 120")
+		Expect(consoleLog(ctx)).To(BeEmpty())
 		w.tmux(ctx, "resize-window", "-x", "100", "-y", "30")
 		w.enter(ctx, `sleep 2; stty size; /program`, `(?m)^30 100$`)
 
@@ -96,6 +100,23 @@ var _ = Describe("kubectl terdut", Label("commands"), Ordered, ContinueOnFailure
 		w.enter(ctx, "exit 3", `exit 3\s+\$$`)
 		w.enter(ctx, "echo code $?", "code 3")
 		w.enter(ctx, "kubectl terdut run shop -it -- cat /etc/shop/greeting; echo code $?", `hello from a file\s+code 0`)
+	})
+
+	It("has a console in an image without a shell", func(ctx SpecContext) {
+		image := cluster.ProgramImage("example.com/bare:1", cluster.Build(ctx, "./test/e2e/interop/release"))
+		image.Paths = []string{"/bin/cat"}
+		cluster.Load(ctx, image)
+		cluster.Apply(ctx, namespace, `{apiVersion: platform.steward.sh/v1alpha1, kind: Application, metadata: {name: bare},
+			spec: {team: shop, owner: shop@example.com, tier: development, workload: {image: "example.com/bare:1"}}}`)
+		DeferCleanup(func(ctx SpecContext) { cluster.Kubectl(ctx, "delete sapp bare -n", namespace) })
+		application{namespace, "bare"}.await(ctx, "Ready", "Ready")
+
+		w := alice.openWindow(ctx)
+		w.enter(ctx, "kubectl terdut run bare -it -- /bin/cat; echo code $?", "Connected to pod")
+		w.enter(ctx, "a customer", `a customer\s+a customer`)
+		Expect(cluster.Kubectl(ctx, "logs --all-containers --tail=-1 -l", steward.LabelCommand, "-n", namespace)).To(BeEmpty())
+		w.tmux(ctx, "send-keys", "C-d")
+		w.await(ctx, "code 0")
 	})
 
 	It("has psql in a terminal, as the user of the Application", func(ctx SpecContext) {

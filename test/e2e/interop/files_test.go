@@ -76,7 +76,8 @@ var _ = Describe("restic", Label("files"), Ordered, ContinueOnFailure, func() {
 		archive := awaitBackup(ctx, gitea.application)
 		status := gitea.get(ctx).Status.Volume
 		Expect(status).To(And(HaveField("Snapshots", int32(1)), HaveField("FirstRecoverabilityPoint", Not(BeNil()))))
-		Expect(listArchives(ctx, bucket)).To(ConsistOf(archive, status.Repository))
+		gitea.await(ctx, "KeyBackupReady", "Ready")
+		Expect(listArchives(ctx, bucket)).To(ConsistOf(archive, status.Repository, HavePrefix("restic_gitea.gitea-keys-")))
 	})
 
 	It("backs up commits, an upload and issues, during a rollout", func(ctx SpecContext) {
@@ -97,18 +98,19 @@ var _ = Describe("restic", Label("files"), Ordered, ContinueOnFailure, func() {
 		expectAll(ctx)
 	})
 
-	It("restores a deleted namespace from the manifest, the bucket and the saved Secrets alone", func(ctx SpecContext) {
-		files, key := gitea.storedFiles(ctx), gitea.generated(ctx, "SECRET_KEY")
+	It("restores a deleted namespace from the manifest, the bucket and restic's password alone", func(ctx SpecContext) {
+		files := gitea.storedFiles(ctx)
 		awaitArchived(ctx, gitea.application, switchWAL(ctx, gitea.application))
 		cluster.DeleteNamespace(ctx, namespace)
 
 		folders := listArchives(ctx, bucket)
 		slices.Sort(folders)
-		Expect(folders).To(HaveExactElements(HavePrefix("gitea.gitea-db-"), HavePrefix("restic_gitea.gitea-data-")))
+		Expect(folders).To(HaveExactElements(HavePrefix("gitea.gitea-db-"), HavePrefix("restic_gitea.gitea-data-"),
+			HavePrefix("restic_gitea.gitea-keys-")))
 		cluster.Kubectl(ctx, "create namespace", namespace)
 		cluster.Apply(ctx, namespace, cluster.Read(testdata+"store.yaml", "BUCKET", bucket))
 		setPassword(ctx, password)
-		cluster.Kubectl(ctx, "create secret generic gitea.secret-key --from-literal=SECRET_KEY="+key, "-n", namespace)
+		restoreKeys(ctx, namespace, bucket+"/"+folders[2], password)
 		begin := time.Now()
 		gitea.apply(ctx, volume, volume+"    restore: {repository: "+folders[1]+"}\n",
 			"database: {", "database: {restore: {archive: "+folders[0]+"}, ")
@@ -154,6 +156,21 @@ var _ = Describe("restic", Label("files"), Ordered, ContinueOnFailure, func() {
 	})
 })
 
+// restoreKeys runs the disaster recovery guide's command as a member of the team.
+func restoreKeys(ctx context.Context, namespace, repository, password string) {
+	GinkgoHelper()
+	cluster.Kubectl(ctx, "create rolebinding team --clusterrole=edit --user=alice -n", namespace)
+	address := cluster.Kubectl(ctx, "get service s3 -o jsonpath={.spec.clusterIP} -n s3")
+	command := cluster.CodeBlock("services/disaster-recovery.md", "From Git and the bucket", "dump latest",
+		"restic --no-lock", cluster.Program("restic")+" --no-lock", "-n payments", "-n "+namespace,
+		"https://s3.example.com/backups/restic_payments.shop-keys-20261203t091200-5b1e07", "http://"+address+":8333/"+repository)
+	alice := newLaptop(ctx, namespace)
+	alice.env = append(alice.env, "RESTIC_PASSWORD="+password, "AWS_ACCESS_KEY_ID=test", "AWS_SECRET_ACCESS_KEY=only-for-this-test")
+	for range 2 {
+		Expect(alice.succeed(ctx, command)).To(ContainSubstring("secret/gitea.secret-key serverside-applied"))
+	}
+}
+
 func busybox() string {
 	GinkgoHelper()
 	path, err := exec.LookPath("busybox")
@@ -164,7 +181,7 @@ func busybox() string {
 // resticImage builds a substitute for the official restic image from conda-forge's restic and Debian's BusyBox.
 func resticImage() node.Image {
 	links := map[string]string{}
-	for _, tool := range strings.Fields("sh awk cat chmod find grep ls mkdir mv sync timeout") {
+	for _, tool := range strings.Fields("sh awk base64 cat chmod find grep ls mkdir mv sync timeout tr") {
 		links["/bin/"+tool] = "busybox"
 	}
 	return node.Image{

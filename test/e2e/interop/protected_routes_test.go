@@ -125,6 +125,18 @@ func describeRemovedProtection(kind routeKind) {
 		Eventually(ctx, ask(stranger, "")).Should(Equal(fixedVersion), "the new version is public")
 		record(ctx, "release", admitted, refused, goodVersion)
 	})
+
+	It("and returns with a rollback to the protected version", func(ctx SpecContext) {
+		shop.await(ctx, "Ready", "Ready")
+		admitted := startVersionRequests(ctx, ask(office, ""))
+		refused := startVersionRequests(ctx, ask(stranger, ""))
+
+		Expect(shop.plugin(ctx, "rollback")).To(ContainSubstring("last served with that protection"))
+		Eventually(ctx, ask(office, "")).Should(Equal(goodVersion))
+		Eventually(ctx, shop.get).Should(HaveField("Status.Revision.OldPods", BeZero()))
+		Expect(ask(stranger, "")(ctx)).To(Equal(refusedAnswer))
+		record(ctx, "rollback", admitted, refused, goodVersion)
+	})
 }
 
 // clientFrom is like gatewayClient, but uses the given source address. It connects directly to Traefik's pod, because a

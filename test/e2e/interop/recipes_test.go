@@ -44,11 +44,15 @@ var _ = Describe("Previews of pull requests", Label("recipes", "previews"), Orde
 
 	It("removes one, and keeps the other", func(ctx SpecContext) {
 		cluster.Kubectl(ctx, "delete sapp,configmap -l preview=shop-pr-12 -n", previewNamespace)
+		cluster.Kubectl(ctx, "delete secret -l platform.steward.sh/application=shop-pr-12 --wait=false -n", previewNamespace)
 		Eventually(ctx, func() error {
 			_, err := first.send(ctx, http.MethodGet, "/version", "")
 			return err
 		}).Should(MatchError(ContainSubstring("404 Not Found")))
 		Expect(second.page(ctx, "/payments")).To(MatchJSON("[13]"))
+		const kinds = "all,pvc,secrets,configmaps,clusters.postgresql.cnpg.io,httproutes"
+		Eventually(ctx, cluster.Kubectl).WithArguments("get", kinds, "-o name -n", previewNamespace).
+			ShouldNot(ContainSubstring("pr-12"))
 	})
 })
 

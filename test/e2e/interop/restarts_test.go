@@ -5,6 +5,7 @@ package interop
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -36,6 +37,13 @@ var _ = Describe("A database that changes", Label("database-changes"), func() {
 			shop := start(ctx, namespace, database)
 			for i, change := range changes {
 				before := shop.sql(ctx, "SELECT pg_postmaster_start_time()")
+				if strings.Contains(change, `"maxConnections": 110`) {
+					// PostgreSQL delays its shutdown for an open connection, and meanwhile looks healthy.
+					const hold = "psql -c 'SELECT pg_sleep(600)' >/dev/null 2>&1 &"
+					Expect(cluster.Exec(ctx, namespace, "deployment/shop", "sh", "-c", hold)).To(BeEmpty())
+					Eventually(ctx, shop.sql).WithArguments("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'").
+						Should(Equal("1"))
+				}
 				began := time.Now()
 				shop.patch(ctx, fmt.Sprintf(`{"database": {%s}, `+migration+"}", change, i))
 				shop.await(ctx, "MigrationReady", "Ready")
