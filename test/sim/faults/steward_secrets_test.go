@@ -139,11 +139,16 @@ func secretScenarios() []scenario {
 func nameConflictScenarios() []scenario {
 	start := steps{together(apply(namespacesYAML), apply(legacyDeploymentYAML, "platform"))}
 	deploy := applyApplication("shop", webSpec+", "+processesSpec)
+	applyForeignClaim := apply("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: shop-data, namespace: platform}}")
 	return []scenario{
 		{name: "conflict-holds-all-processes", before: start, steps: steps{
 			deploy, expectCondition(shopApplication, "Ready", "False NameConflict"),
 			expectAbsent(workerDeployment, tidyCronJob),
 			remove(shopDeployment), expectReady(shopApplication), expectImageTag("1"),
+		}},
+		{name: "conflict-keeps-data", before: steps{apply(namespacesYAML), applyForeignClaim}, steps: steps{
+			applyApplication("shop", webSpec+", "+volumeSpec), expectCondition(shopApplication, "VolumeReady", "False NameConflict"),
+			expectMessage("VolumeReady", "so keep it"), expectMessageWithout("VolumeReady", "Delete"),
 		}},
 		{name: "conflict-is-polled", before: start.and(deploy, expectPolling()), steps: steps{
 			remove(shopDeployment), expectReady(shopApplication),
