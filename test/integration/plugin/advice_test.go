@@ -47,7 +47,7 @@ var samples = []struct {
 	{regexp.MustCompile(`^targetRevision$|\.LastServed\(\)\.Number$`), "1"},
 	{regexp.MustCompile(`^u\.(Secret|Key)$`), "token"},
 	{regexp.MustCompile(`\brestoredTo\b`), "1s"},
-	{regexp.MustCompile(`^target\.GetName\(\)$`), "shop-copy"},
+	{regexp.MustCompile(`^target\.GetName\(\)$`), "shop-dec20-1401"},
 	// A hint is a separate sentence, whose commands are collected from the function that builds it.
 	{regexp.MustCompile(`Hint\(`), ""},
 	{regexp.MustCompile(`^crd\.Module\(`), "steward"},
