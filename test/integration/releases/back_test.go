@@ -13,7 +13,8 @@ import (
 )
 
 // TestGoingBack runs the binary of the latest release over what today's operator has reconciled, as after helm
-// rollback. The release must reconcile everything, and keep the pod templates and data objects as they are.
+// rollback. The release must reconcile everything, and keep the pod templates and data objects as they are, except
+// that it moves generated keys back to the start of envFrom.
 func TestGoingBack(t *testing.T) {
 	if *release == "" {
 		t.Skip("this needs the binary of the latest release: see README.md")
@@ -31,7 +32,7 @@ func TestGoingBack(t *testing.T) {
 
 			u.startRelease()
 			u.reconcileAll()
-			u.Expect(changedFields(upgraded, u.current().Cluster)).To(BeEmpty())
+			u.Expect(changedFields(upgraded, u.current().Cluster)).To(HaveEach(HaveSuffix(".envFrom\n")))
 		})
 	}
 }

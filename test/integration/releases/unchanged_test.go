@@ -175,7 +175,7 @@ func (u upgrade) obsoleteSecretsAreRemoved() {
 }
 
 // neverNew lists the kinds that an upgrade must never create, because a new object would mean a new key, new pods or an
-// empty data store.
+// empty data store. The only exception is the Job that backs up generated keys.
 var neverNew = []string{"Secret", "Deployment", "Job", "Cluster", "Backup", "RabbitmqCluster", "RedisFailover", "PersistentVolumeClaim"}
 
 func (u upgrade) clusterIsUnchanged() {
@@ -194,7 +194,8 @@ func (u upgrade) clusterIsUnchanged() {
 		}
 	}
 	for key := range now.ofKind(neverNew...) {
-		if u.stored.Cluster[key] == nil {
+		backsUpKeys := now[key].GetKind() == "Job" && strings.HasSuffix(key, ".keys")
+		if u.stored.Cluster[key] == nil && !backsUpKeys {
 			u.t.Errorf("%s is new", key)
 		}
 	}
