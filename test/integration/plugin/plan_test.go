@@ -191,6 +191,8 @@ func snapshot(t *testing.T, x *testenv.Install) map[string]*unstructured.Unstruc
 	for _, kind := range []*kinds.Kind{kinds.Deployment, kinds.Service, kinds.HTTPRoute} {
 		add(kind, client.InNamespace(x.Platform))
 	}
+	// Plans omit single backups, such as the one of the generated keys.
+	delete(out, "Job shop.keys")
 	return out
 }
 
