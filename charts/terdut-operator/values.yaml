@@ -42,7 +42,7 @@ modules:
     # apply to every module. See docs/services/deploy.md.
     enabled: false
     # -- Admission rules for Applications, as a map of named rule sets. Each set has a `namespaceSelector` and an
-    # `action`, which is `Warn` (the default) or `Deny`. A set also contains one or more rules: `registries`, `domains`
+    # `action`, which must be `Warn` or `Deny`. A set also contains one or more rules: `registries`, `domains`
     # (optionally with `allowWildcards`), `gateways`, `ingressClasses`, `certificateIssuers`, `tiers`,
     # `priorityClasses`, `maxSize`, `maxStorage` and `maxManifest`. Default: no rules. See docs/operate/rules.md.
     rules: {}

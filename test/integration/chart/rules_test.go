@@ -17,6 +17,7 @@ func TestRuleValues(t *testing.T) {
 		`{tiers: [standard]}`: "namespaceSelector",
 		`{namespaceSelector: {env: prod}, tiers: [standard]}`:    "'env'",
 		`{namespaceSelector: {}}`:                                "modules.steward.rules.teams contains no rules",
+		`{namespaceSelector: {}, tiers: [standard]}`:             "modules.steward.rules.teams needs an action",
 		`{namespaceSelector: {}, registry: [ghcr.io]}`:           "'registry'",
 		`{namespaceSelector: {}, registries: []}`:                "/teams/registries",
 		`{namespaceSelector: {}, registries: [nginx]}`:           "/teams/registries/0",
@@ -29,7 +30,7 @@ func TestRuleValues(t *testing.T) {
 		g.Expect(err).To(MatchError(ContainSubstring(says)), set)
 	}
 	g.Expect(render(t, values("null"))).NotTo(ContainSubstring("ValidatingAdmissionPolicy"))
-	g.Expect(render(t, "watchNamespaces: [shop]\n"+values("{namespaceSelector: {}, domains: []}"))).To(And(
+	g.Expect(render(t, "watchNamespaces: [shop]\n"+values("{namespaceSelector: {}, action: Warn, domains: []}"))).To(And(
 		ContainSubstring("name: terdut-operator-rules-teams.terdut-system\n"),
 		ContainSubstring(`{key: kubernetes.io/metadata.name, operator: In, values: ["shop"]}`),
 		ContainSubstring("validationActions: [Warn, Audit]"),
