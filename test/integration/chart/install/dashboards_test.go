@@ -49,7 +49,8 @@ type dashboard struct {
 func TestDashboards(t *testing.T) {
 	program := promtool.Program(t, "prometheus")
 	w := newWorld(t, "dashboards")
-	w.install("--set=modules.steward.enabled=true", "--set=modules.tend.enabled=true", "--set=metrics.dashboards.enabled=true")
+	w.install("--set=modules.steward.enabled=true", "--set=modules.tend.enabled=true", "--set=metrics.dashboards.enabled=true",
+		"--set=leaseSuffix=blue")
 	targets, stops := map[string]string{}, []func(){}
 	for _, name := range []string{release, release + "-steward", release + "-tend"} {
 		address := process.FreeAddress("127.0.0.1")
