@@ -65,7 +65,7 @@ type AppClassSpec struct {
 	QuotaOn string `json:"quotaOn,omitempty"`
 	// domain is the DNS domain in which sandboxes may route hostnames, such as __APP__.apps.example.com. __APP__ is
 	// replaced with the name of the App. An admission policy in the Helm chart rejects hostnames outside this domain.
-	// By default, any hostname is allowed.
+	// Without a domain, sandboxes cannot have routes.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:Pattern=`^(__APP__[.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`

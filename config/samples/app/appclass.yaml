@@ -56,7 +56,7 @@ spec:
                 protocol: TCP
               - port: 6443
                 protocol: TCP
-  # Restricts each sandbox's routes to its own subdomain. Without this, a sandbox could claim production hostnames.
+  # Restricts each sandbox's routes to its own subdomain. Without a domain, sandboxes cannot have routes.
   domain: __APP__.sandbox.example.com
   # The limits of each sandbox.
   caps:

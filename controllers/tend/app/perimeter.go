@@ -117,8 +117,8 @@ func reachOutside(peers []networkingv1.NetworkPolicyPeer) bool {
 // hostname.
 //
 // It returns an error for a route with a hostname outside the sandbox's domain. The admission policy rejects such
-// routes, but a route may have been created before the policy was installed. It returns a warning if the AppClass
-// sets a domain and the operator is not permitted to list Ingresses.
+// routes, but a route may have been created before the policy was installed. It returns a warning if the
+// operator is not permitted to list Ingresses.
 func (r *Reconciler) observeRoutes(ctx context.Context, box sandbox.Sandbox) (unchecked warning.Warning, failed error) {
 	routes, err := list(ctx, r.Live, route.Kind, client.InNamespace(box.Name()))
 	if err != nil {
@@ -129,7 +129,7 @@ func (r *Reconciler) observeRoutes(ctx context.Context, box sandbox.Sandbox) (un
 	if err != nil && !apierrors.IsForbidden(err) {
 		return unchecked, fmt.Errorf("list Ingress: %w", err)
 	}
-	if err != nil && box.Class.Spec.Domain != "" {
+	if err != nil {
 		unchecked = warning.Hint(
 			"the hostnames of Ingresses are not checked, because the operator is not permitted to list " +
 				"Ingresses. Ask the platform team to update the operator's role")

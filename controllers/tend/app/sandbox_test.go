@@ -129,17 +129,17 @@ func TestPlainErrorReplacesReady(t *testing.T) {
 	g.Expect(app.Status.Conditions[0].Message).To(HaveSuffix("etcd is full"))
 }
 
-func TestURLOfIngressWithoutDomain(t *testing.T) {
+func TestIngressWithoutDomain(t *testing.T) {
 	g := NewWithT(t)
 	box := sandbox.Sandbox{App: &v1alpha1.App{ObjectMeta: metav1.ObjectMeta{Name: "idea"}}, Class: &v1alpha1.AppClass{}}
 	c := fake.NewClientBuilder().WithObjects(&networkingv1.Ingress{
 		ObjectMeta: metav1.ObjectMeta{Namespace: box.Name(), Name: "web"},
 		Spec:       networkingv1.IngressSpec{Rules: []networkingv1.IngressRule{{Host: "idea.example.com"}}},
 	}).Build()
-	g.Expect(newReconciler(c).observeRoutes(t.Context(), box)).To(BeZero())
+	g.Expect(newReconciler(c).observeRoutes(t.Context(), box)).Error().To(MatchError(ContainSubstring("has no domain")))
 	g.Expect(box.App.Status.URL).To(Equal("http://idea.example.com"))
 
-	// If the operator is not allowed to list Ingresses, it reports a hint only when there are hostnames to check.
+	// If the operator is not allowed to list Ingresses, it reports a hint.
 	r := newReconciler(interceptor.NewClient(c, interceptor.Funcs{
 		List: func(_ context.Context, _ client.WithWatch, list client.ObjectList, _ ...client.ListOption) error {
 			if _, isIngress := list.(*networkingv1.IngressList); isIngress {
@@ -148,7 +148,5 @@ func TestURLOfIngressWithoutDomain(t *testing.T) {
 			return nil
 		},
 	}))
-	g.Expect(r.observeRoutes(t.Context(), box)).To(BeZero())
-	box.Class.Spec.Domain = "example.com"
 	g.Expect(r.observeRoutes(t.Context(), box)).To(HaveField("Text", ContainSubstring("not checked")))
 }

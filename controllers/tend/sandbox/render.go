@@ -96,12 +96,15 @@ func (s Sandbox) domain() string {
 }
 
 // CheckRoute returns an error if a route uses a hostname outside the sandbox's domain. A route without hostnames is
-// also an error, because it would receive all traffic of its listener. If the AppClass does not set a domain, every
+// also an error, because it would receive all traffic of its listener. If the AppClass does not set a domain, no
 // route is allowed. The name parameter identifies the route in the error message, such as "Ingress web".
 func (s Sandbox) CheckRoute(name string, hosts []string) error {
+	if s.domain() == "" {
+		return status.Conflict(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname,
+			"%s is not allowed, because AppClass %s has no domain. Ask the platform team to set one", name, s.Class.Name)
+	}
 	outside := func(host string) bool { return !strings.HasSuffix("."+host, "."+s.domain()) }
-	isInDomain := len(hosts) > 0 && !slices.ContainsFunc(hosts, outside)
-	if s.domain() == "" || isInDomain {
+	if len(hosts) > 0 && !slices.ContainsFunc(hosts, outside) {
 		return nil
 	}
 	return status.Conflict(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname,

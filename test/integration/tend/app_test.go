@@ -42,6 +42,7 @@ policies:
 - {kind: NetworkPolicy, name: within, spec: {podSelector: {}, ingress: [{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: __APP_NAMESPACE__}}}]}]}}
 caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}
 data: {url: "https://data.example.com"}
+domain: example.com
 `
 
 // newWorld returns a world whose App has the given YAML spec.

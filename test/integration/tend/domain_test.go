@@ -19,13 +19,6 @@ import (
 // with its domain.
 func TestDomain(t *testing.T) {
 	w := newWorld(t, alice).start()
-	chart, err := os.ReadFile(testenv.Path("test", "integration", "chart", "testdata", "tend.golden.yaml"))
-	w.Expect(err).NotTo(HaveOccurred())
-	for document := range strings.SplitSeq(string(chart), "---\n") {
-		if strings.Contains(document, "\n  name: terdut-operator-tend-hostnames\n") {
-			w.Create(manifest(w, "", document))
-		}
-	}
 	const (
 		route       = "apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, spec: {"
 		ingress     = "apiVersion: networking.k8s.io/v1, kind: Ingress, spec: {"
@@ -40,6 +33,13 @@ func TestDomain(t *testing.T) {
 	foreignRoute := parse(route + "hostnames: [shop.example.com]")
 	foreignIngress := parse(ingress + "rules: [{host: shop.example.com}]")
 	w.Create(older, certified, foreignRoute, foreignIngress)
+	chart, err := os.ReadFile(testenv.Path("test", "integration", "chart", "testdata", "tend.golden.yaml"))
+	w.Expect(err).NotTo(HaveOccurred())
+	for document := range strings.SplitSeq(string(chart), "---\n") {
+		if strings.Contains(document, "\n  name: terdut-operator-tend-hostnames\n") {
+			w.Create(manifest(w, "", document))
+		}
+	}
 	w.Change(w.class, func() { w.class.Spec.Domain = "box.example.com" })
 	w.AwaitCondition(w.app, "Ready", "False ForeignHostname: HTTPRoute "+foreignRoute.GetName())
 	w.Delete(foreignRoute)
@@ -76,5 +76,11 @@ func TestDomain(t *testing.T) {
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
 	w.shows(older, "{.spec.suspended}", "true")
 	w.Change(w.class, func() { w.class.Spec.Domain = "" })
-	w.Eventually(admit).WithArguments(route).Should(Succeed())
+	for _, text := range []string{route, ingress + "rules: [{host: a.box.example.com}]", application + "route: {hostnames: [a.box.example.com]}"} {
+		w.Eventually(admit).WithArguments(text).Should(MatchError(ContainSubstring("its AppClass has no domain")), text)
+	}
+	w.Expect(admit(application)).To(Succeed())
+	w.Change(w.app, func() { w.app.Spec.Suspended = false })
+	w.shows(older, "{.spec.suspended}", "false")
+	w.AwaitCondition(w.app, "Ready", "False ForeignHostname: Ingress "+certified.GetName())
 }
