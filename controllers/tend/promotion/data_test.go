@@ -15,15 +15,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 )
 
-func TestDevelopmentTierInProduction(t *testing.T) {
+func TestDevelopmentTierIsNotPromoted(t *testing.T) {
 	f := newFixture(t)
 	f.set("tier", "development")
 	f.set("database", "{version: 17}")
 	f.set("volume", "{storage: 1Gi, backup: {}, deletionPolicy: Delete}")
 	f.set("cache", "{evictionPolicy: noeviction}")
+	f.Expect(f.propose()).To(HaveField("Folder", HaveKeyWithValue(ManifestFile, Not(ContainSubstring("tier")))))
 	f.Expect(f.propose()).To(HaveField("Body", ContainSubstring(`Production's data is at risk:
 
-    No backups              the database, because the tier is development
     Lost at each restart    the keys and jobs in the cache, because it has no storage
     To change this          have the owner edit the sandbox's Application, and make a new request
 

@@ -71,7 +71,7 @@ func productionNamespace(class *v1alpha1.AppClass, app string) string {
 
 // forProduction returns a copy of a sandbox's Application that is adapted for production. It uses the production
 // namespace and applies the AppClass's replacements. It also changes each deletionPolicy of Delete to Retain, and
-// removes the suspended and restore fields.
+// removes the development tier and the suspended and restore fields.
 func forProduction(source *unstructured.Unstructured, class *v1alpha1.AppClass) *unstructured.Unstructured {
 	replacements := slices.Clone(ptr.Deref(class.Spec.Production, v1alpha1.ProductionRules{}).Replacements)
 	namespace := productionNamespace(class, source.GetName())
@@ -98,6 +98,9 @@ func forProduction(source *unstructured.Unstructured, class *v1alpha1.AppClass) 
 	production.SetGroupVersionKind(source.GroupVersionKind())
 	production.SetName(source.GetName())
 	production.SetNamespace(namespace)
+	if valuesOf(production).isDevelopment() {
+		unstructured.RemoveNestedField(production.Object, "spec", "tier")
+	}
 	unstructured.RemoveNestedField(production.Object, "spec", "suspended")
 	unstructured.RemoveNestedField(production.Object, "spec", "database", "restore")
 	unstructured.RemoveNestedField(production.Object, "spec", "volume", "restore")
