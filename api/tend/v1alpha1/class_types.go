@@ -176,6 +176,7 @@ const (
 // Git describes the repository in which promotions open their pull requests.
 //
 // +kubebuilder:validation:XValidation:rule="self.repository.matches('^[^/]+/[^/]+$') || has(self.provider) && self.provider == 'GitLab'",message="repository must have the form owner/name. Subgroups are only supported if provider is GitLab"
+// +kubebuilder:validation:XValidation:rule="has(self.__namespace__) && size(self.__namespace__) > 0 || oldSelf.hasValue() && (!has(oldSelf.value().__namespace__) || size(oldSelf.value().__namespace__) == 0)",optionalOldSelf=true,message="namespace is required, so that promoted services do not share their Secrets. Set it to a name such as app-__APP__"
 type Git struct {
 	// provider is the type of Git server: Gitea, GitHub or GitLab. Defaults to Gitea.
 	// +optional
@@ -203,7 +204,7 @@ type Git struct {
 	Path string `json:"path,omitempty"`
 	// namespace is the namespace in which a promoted Application runs in production. __APP__ is replaced with the name
 	// of the App. Without __APP__, all Apps of the class share one namespace, and can therefore use each other's
-	// Secrets. If it is not set, the choice of namespace is left to your GitOps tool.
+	// Secrets. It is required. A class that was stored without it only promotes Apps that are already in Git.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(([a-z0-9]|__APP__|[$][{][^}]+[}])(-*([a-z0-9]|__APP__|[$][{][^}]+[}]))*)?$') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="namespace must be a valid namespace name, such as app-__APP__. Use only lower case letters, digits, '-' and __APP__"

@@ -96,3 +96,12 @@ func TestLongestWarningFits(t *testing.T) {
 	f.Expect(accepted.Warning).To(ContainSubstring("files that were not proposed"))
 	f.Expect(len([]rune(accepted.Warning))).To(BeNumerically("<=", 512))
 }
+
+func TestFirstPromotionNeedsANamespace(t *testing.T) {
+	f := newFixture(t)
+	f.class.Spec.Git.Namespace = ""
+	f.Expect(f.propose()).Error().To(MatchError(ContainSubstring("set git.namespace")))
+
+	f.base = Folder{ManifestFile: "spec: {workload: {image: 'registry.example.com/shop:1'}}"}
+	f.Expect(f.propose()).To(HaveField("Folder", HaveKeyWithValue(ManifestFile, Not(ContainSubstring("namespace")))))
+}

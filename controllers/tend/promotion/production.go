@@ -64,7 +64,7 @@ func valuesOf(application *unstructured.Unstructured) values {
 var quotedFields = []string{"database.version", "observability.objectives.availability"}
 
 // productionNamespace returns the namespace in which an App's Application runs in production. It returns an empty
-// string if the AppClass leaves the choice to the GitOps tool.
+// string for an AppClass that was stored before git.namespace was required.
 func productionNamespace(class *v1alpha1.AppClass, app string) string {
 	return strings.ReplaceAll(class.Spec.Git.Namespace, "__APP__", app)
 }

@@ -121,6 +121,11 @@ func manifestOf(source *unstructured.Unstructured, class *v1alpha1.AppClass, bas
 		return "", nil
 	}
 	production := forProduction(source, class)
+	if production.GetNamespace() == "" {
+		return "", reject(v1alpha1.ReasonNotPromotable,
+			"AppClass %s does not give the Application a namespace in production. Ask the platform team to set git.namespace",
+			class.Name)
+	}
 	if namespace := production.GetNamespace(); len(namespace) > validation.DNS1123LabelMaxLength {
 		return "", reject(v1alpha1.ReasonNotPromotable,
 			"the production namespace %s would be longer than 63 characters. Choose a shorter name for the App, or "+

@@ -63,13 +63,14 @@ func (u upgrade) definitionsKeepFields() {
 }
 
 // resourcesCanBeRestored creates each resource again in a dry run. The API server validates a new object before it
-// finds that the name is taken. The changelog gives the edit for the one resource that is rejected.
+// finds that the name is taken. The changelog gives the edits for the resources that are rejected.
 func (u upgrade) resourcesCanBeRestored() {
 	for key, stored := range u.stored.Cluster.ofKind(append([]string{"AppClass"}, ourKinds...)...) {
 		saved := stored.DeepCopy()
 		saved.SetResourceVersion("")
 		want := metav1.StatusReasonAlreadyExists
-		if lostDatabase(stored) {
+		lacksNamespace := field(stored, "spec", "git") != nil && field(stored, "spec", "git", "namespace") == nil
+		if lostDatabase(stored) || lacksNamespace {
 			want = metav1.StatusReasonInvalid
 		}
 		err := u.Admin.Create(u.t.Context(), saved, client.DryRunAll)

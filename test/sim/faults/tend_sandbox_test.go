@@ -345,7 +345,7 @@ spec:
   pullSecretRef: {namespace: platform, name: registry}
   build: {namespace: platform, pipelines: [build-app]}
   git: {url: "https://` + gitHost +
-		`", repository: platform/production, tokenSecretRef: {namespace: platform, name: gitea}}
+		`", repository: platform/production, namespace: app-__APP__, tokenSecretRef: {namespace: platform, name: gitea}}
   argoCD: {namespace: platform}
   cost: {url: "http://` + costsHost + `", onExceeded: Suspend}`
 

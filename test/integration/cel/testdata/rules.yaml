@@ -1095,13 +1095,20 @@
   pass:
     - spec: {git: {namespace: team-__APP__}}
     - spec: {git: {namespace: __APP__}}
-    - spec: {git: {namespace: ""}}
     - spec: {git: {namespace: "apps-${CLUSTER}"}} # Flux replaces it
   fail:
     - spec: {git: {namespace: Production}}
     - spec: {git: {namespace: team-__APP_NAMESPACE__}}
     - spec: {git: {namespace: apps.example}}
     - spec: {git: {namespace: apps-}}
+
+- base: appclass
+  says: namespace is required
+  pass:
+    - spec: {git: null}
+  fail:
+    - spec: {git: {namespace: null}}
+    - spec: {git: {namespace: ""}}
 
 - base: appclass
   says: caps must set cpu, memory, storage and pods
