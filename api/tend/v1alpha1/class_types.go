@@ -32,6 +32,8 @@ type AppClassList struct {
 }
 
 // AppClassSpec contains the rules for the Apps of an AppClass.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.caps.monthlyCost) || has(self.cost) || oldSelf.hasValue() && has(oldSelf.value().caps.monthlyCost) && !has(oldSelf.value().cost)",optionalOldSelf=true,message="caps.monthlyCost is not measured without cost. Set cost.url to the address of OpenCost, or remove the budget"
 type AppClassSpec struct {
 	// policies lists the network policies that the operator creates in each sandbox.
 	// +kubebuilder:validation:MinItems=1

@@ -62,14 +62,19 @@ func (r *CostReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.
 }
 
 // update reads the sandbox's costs from OpenCost, sets status.costStatus in memory, and returns the CostKnown
-// condition. If the App has no budget or its AppClass does not configure OpenCost, it removes both from the status
-// instead.
+// condition. If the App has no budget, it removes both from the status instead.
 func (r *CostReconciler) update(ctx context.Context, app *v1alpha1.App, class *v1alpha1.AppClass) []metav1.Condition {
 	limit := sandbox.Caps(app, class).MonthlyCost
-	if class.Spec.Cost == nil || limit == "" {
+	if limit == "" {
 		app.Status.CostStatus = nil
 		meta.RemoveStatusCondition(&app.Status.Conditions, v1alpha1.ConditionCostKnown)
 		return nil
+	}
+	if class.Spec.Cost == nil {
+		app.Status.CostStatus = nil
+		return []metav1.Condition{status.False(v1alpha1.ConditionCostKnown, v1alpha1.ReasonTelemetryMissing,
+			"the budget is not enforced, because AppClass "+class.Name+" does not measure costs. Ask the platform team to "+
+				"set its cost field, or remove the budget")}
 	}
 	ctx, cancel := context.WithTimeout(ctx, CostTimeout)
 	defer cancel()

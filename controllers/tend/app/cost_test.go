@@ -329,3 +329,12 @@ func TestCost(t *testing.T) {
 		t.Run(name, func(t *testing.T) { play(newCostFixture(t)) })
 	}
 }
+
+func TestBudgetWithoutCostsIsReported(t *testing.T) {
+	b := newCostFixture(t)
+	b.class.Spec.Cost = nil
+	conditions := (&CostReconciler{}).update(t.Context(), b.app, b.class)
+	if len(conditions) != 1 || conditions[0].Status != metav1.ConditionFalse || conditions[0].Type != v1alpha1.ConditionCostKnown {
+		t.Errorf("want CostKnown to be False, got %v", conditions)
+	}
+}

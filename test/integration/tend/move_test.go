@@ -57,6 +57,7 @@ func TestRecipeForALargerClass(t *testing.T) {
 	w.class.Labels = map[string]string{"app.kubernetes.io/managed-by": "Helm"}
 	w.class.Spec.Domain = "__APP__.sandbox.example.com"
 	w.class.Spec.Caps.MonthlyCost = "150"
+	w.class.Spec.Cost = &v1alpha1.Cost{URL: "http://opencost.example.com"}
 	w.start()
 	large := &v1alpha1.AppClass{ObjectMeta: metav1.ObjectMeta{Name: w.class.Name + "-large"}}
 

@@ -1111,6 +1111,13 @@
     - spec: {git: {namespace: ""}}
 
 - base: appclass
+  says: caps.monthlyCost is not measured
+  pass:
+    - spec: {cost: null, caps: {monthlyCost: null}}
+  fail:
+    - spec: {cost: null}
+
+- base: appclass
   says: caps must set cpu, memory, storage and pods
   pass:
     - spec: {caps: {monthlyCost: null}}
