@@ -32,6 +32,8 @@ func TestChangelogGivesTheEdits(t *testing.T) {
 		{matcher, `{alertname="Watchdog"}`, "alertname=Watchdog"},
 		{matcher, "alertname=Watchdog,env!=dev", "alertname=Watchdog,env=prod"},
 		{matcher, "alertname=Watchdog env=prod", "alertname=Watchdog,env=prod"},
+		{matcher, "env=prod", "alertname=Watchdog,env=prod"},
+		{matcher, `alertname=Watchdog,job="a,b"`, "alertname=Watchdog,env=prod"},
 		{server + "  deadman: {matchers: %q}", "alertname='Watchdog'", "alertname=Watchdog"},
 		{server + "  resources: {limits: {memory: %s}}", "512m", "512Mi"},
 		{server + "  image: {%s}", "repository: example.com/terdut:v1", "repository: example.com/terdut, tag: v1"},

@@ -43,12 +43,14 @@ type TerdutDeadmanSwitchSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
 	Name string `json:"name"`
 	// matcher selects the alert that is expected to keep arriving, using comma-separated label=value pairs, such as
-	// alertname=Watchdog,cluster=prod. Unnecessary quotes around a value are removed before the matcher is sent to the
-	// server.
+	// alertname=Watchdog,cluster=prod. It must name alertname, and no value may contain a comma. Unnecessary quotes
+	// around a value are removed before the matcher is sent to the server.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="matcher must consist of comma-separated label=value pairs, such as alertname=Watchdog,cluster=prod. Braces, =~ and != are not supported"
 	// +kubebuilder:validation:XValidation:rule="!self.matches(r'^([^\"]*,)? *(alertname=[^ ,\"]+ +[a-zA-Z0-9_]+|[^\"]*[^ ,\"] +alertname)=') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="a comma is missing between two label=value pairs. Separate them as in alertname=Watchdog,cluster=prod"
+	// +kubebuilder:validation:XValidation:rule="!self.matches(r'(^|,) *[a-zA-Z0-9_]+ *= *\"([^\"\\\\]|\\\\.)*,') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="a value must not contain a comma, because the switch would never fire. Match a different label"
+	// +kubebuilder:validation:XValidation:rule="self.matches(r'(^|[,{ ])alertname *!?= *(\"[^\"]|[^ ,\"])') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="alertname is required, because otherwise any alert could count as a heartbeat and page nobody. Add it, as in alertname=Watchdog,cluster=prod"
 	Matcher string `json:"matcher"`
 	// timeout is how long the server waits for a matching alert before it opens an incident.
 	Timeout Duration `json:"timeout"`

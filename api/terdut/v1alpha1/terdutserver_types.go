@@ -175,6 +175,8 @@ type ServerDeadman struct {
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="matchers must consist of comma-separated label=value pairs, such as alertname=Watchdog,cluster=prod. Braces, =~ and != are not supported"
 	// +kubebuilder:validation:XValidation:rule="!self.matches(r'^([^\"]*,)? *(alertname=[^ ,\"]+ +[a-zA-Z0-9_]+|[^\"]*[^ ,\"] +alertname)=') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="a comma is missing between two label=value pairs. Separate them as in alertname=Watchdog,cluster=prod"
+	// +kubebuilder:validation:XValidation:rule="!self.matches(r'(^|,) *[a-zA-Z0-9_]+ *= *\"([^\"\\\\]|\\\\.)*,') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="a value must not contain a comma, because the switch would never fire. Match a different label"
+	// +kubebuilder:validation:XValidation:rule="size(self) == 0 || self.matches(r'(^|[,{ ])alertname *!?= *(\"[^\"]|[^ ,\"])') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="alertname is required, because otherwise any alert could count as a heartbeat and page nobody. Add it, as in alertname=Watchdog,cluster=prod"
 	Matchers string `json:"matchers,omitempty"`
 	// timeout is how long the server waits for a matching alert before it opens an incident.
 	// +optional

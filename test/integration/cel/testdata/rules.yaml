@@ -450,6 +450,22 @@
     - spec: {matcher: "alertname=Watchdog cluster=prod"}
     - spec: {matcher: "cluster=prod alertname=Watchdog"}
 
+- base: terdutdeadmanswitch
+  says: a value must not contain a comma
+  pass:
+    - spec: {matcher: 'alertname="Watchdog",job="a=",team=b'}
+  fail:
+    - spec: {matcher: 'alertname=Watchdog,job="a,b"'}
+
+- base: terdutdeadmanswitch
+  says: alertname is required
+  pass:
+    - spec: {matcher: 'cluster=prod, alertname = "Watchdog"'}
+  fail:
+    - spec: {matcher: cluster=prod}
+    - spec: {matcher: not_alertname=Watchdog}
+    - spec: {matcher: 'alertname="",cluster=prod'}
+
 - base: terdutalertsource
   says: spec.existingKeySecretRef must not refer to the webhook Secret that the operator writes
   pass:
