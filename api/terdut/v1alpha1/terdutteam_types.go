@@ -41,8 +41,9 @@ type TerdutTeamSpec struct {
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
 	DisplayName string `json:"displayName"`
-	// oidc maps groups of the identity provider to the team's members and owners. If a group is not set here, the
-	// operator removes it from the team on the server.
+	// oidc maps groups of the identity provider to the team's members and owners. If oidc is set, the operator removes
+	// any group that it omits from the team on the server, so {} removes both. Without oidc, the operator leaves the
+	// groups alone, except that it clears them once when you remove the field.
 	// +optional
 	OIDC *TeamOIDC `json:"oidc,omitempty"`
 	// adoptionPolicy determines whether the operator adopts an existing team that has the same displayName and is not
@@ -105,6 +106,10 @@ type TerdutTeamStatus struct {
 	// teamID is the ID of the team on the server.
 	// +optional
 	TeamID int64 `json:"teamID,omitempty"`
+	// managesGroups is true while the team's groups on the server may come from spec.oidc. The operator then clears them
+	// if that field is removed.
+	// +optional
+	ManagesGroups bool `json:"managesGroups,omitempty"`
 	// adoptable identifies an existing team on the server with the same displayName. The operator adopts that team as
 	// soon as the TerdutServer's allowedTeams.adopt permits it.
 	// +optional

@@ -177,6 +177,9 @@ func (k *kind) objectFromResponse(team *terdutapi.Team, err error) (remote.Objec
 // object converts a team from the server into a remote.Object, which lists the OIDC groups that differ from the spec.
 func (k *kind) object(team *terdutapi.Team) remote.Object {
 	o := remote.Object{ID: team.ID, Name: team.Name, CreatedAt: record.Created(team.CreatedAt)}
+	if k.team.Spec.OIDC == nil && !k.team.Status.ManagesGroups {
+		return o
+	}
 	desired := k.groups()
 	if team.MemberGroup != desired.MemberGroup {
 		o.Differs = append(o.Differs, "oidc.memberGroup")

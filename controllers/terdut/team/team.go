@@ -101,9 +101,12 @@ func (r *Reconciler) sync(
 ) ([]metav1.Condition, error) {
 	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the TerdutServer admits this team")
 	k := newKind(w, team, at)
+	// Groups that somebody else has set are left alone. Those from a removed spec.oidc are cleared first.
+	team.Status.ManagesGroups = team.Status.ManagesGroups || team.Spec.OIDC != nil
 	if err := k.reconcile(ctx); err != nil {
 		return []metav1.Condition{resolved}, err
 	}
+	team.Status.ManagesGroups = team.Spec.OIDC != nil
 	synced := status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the team on the server matches the spec")
 	keys, err := r.Keys.Ensure(ctx, w, team, at.Server, k.isNew)
 	return append(keys, resolved, synced), err

@@ -33,6 +33,29 @@ func TestTeamIsCreatedAndDeleted(t *testing.T) {
 	f.Expect(f.Remote.Teams()).To(BeEmpty())
 }
 
+func TestOnlyOwnGroupsAreCleared(t *testing.T) {
+	f := terduttest.New(t)
+	teams := newReconciler(f)
+	api := f.Remote.Admin()
+	existing, err := api.CreateTeam(t.Context(), "ops")
+	f.Expect(err).NotTo(HaveOccurred())
+	byHand := terdutapi.OIDCGroups{MemberGroup: "staff"}
+	f.Expect(api.SetTeamOIDCGroups(t.Context(), existing.ID, byHand)).Error().NotTo(HaveOccurred())
+	team := terduttest.NewTeam(f.Server.Namespace, "ops")
+	f.Create(team)
+
+	for _, c := range []struct {
+		oidc *v1alpha1.TeamOIDC
+		want string
+	}{{nil, "staff"}, {&v1alpha1.TeamOIDC{MemberGroup: "own"}, "own"}, {nil, ""}} {
+		team.Spec.OIDC = c.oidc
+		f.Update(team)
+		f.Expect(f.Reconcile(teams, team)).To(Equal("True Ready"))
+		f.Expect(f.Remote.Teams()).To(ConsistOf(HaveField("MemberGroup", c.want)))
+	}
+	f.Expect(team.Status.ManagesGroups).To(BeFalse())
+}
+
 func TestAdoption(t *testing.T) {
 	for name, c := range map[string]struct {
 		namespace string

@@ -154,6 +154,8 @@ func TestDriftOnTheServer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			x := env.Install(t, refserver.Options{})
 			f := x.CreateTeamResources()
+			x.Change(f.Team, func() { f.Team.Spec.OIDC = &v1alpha1.TeamOIDC{} })
+			x.Ready(f.Team)
 			events := len(x.Events(c.on(f)))
 			x.Expect(c.change(t.Context(), x.Peer.Admin(), f)).To(Succeed())
 			x.Reconcile(c.on(f))
