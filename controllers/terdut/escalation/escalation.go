@@ -4,6 +4,7 @@
 package escalation
 
 import (
+	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -50,6 +51,8 @@ type member struct {
 	w    *status.Writer
 	rule *v1alpha1.TerdutEscalationRule
 	at   *access.Target
+	// unknownUser describes a user whom the last comparison left out of the policy. It is nil if there is none.
+	unknownUser error
 }
 
 // Grace returns 0, so that after a change of teamRef the previous team's escalation policy is cleared as soon as the
@@ -58,7 +61,8 @@ func (*member) Grace() time.Duration { return 0 }
 
 // Sync replaces the team's escalation policy on the server if it differs from the rule's spec.
 func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
-	if err := m.syncPolicy(ctx); err != nil {
+	err := m.syncPolicy(ctx)
+	if err = cmp.Or(err, m.unknownUser); err != nil {
 		resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved,
 			"the team exists on the server")
 		return []metav1.Condition{resolved}, err
@@ -106,9 +110,10 @@ func (m *member) compare(ctx context.Context, fresh bool) (desired terdutapi.Esc
 	if !fresh && status.HasReason(err, v1alpha1.ReasonUserNotFound) {
 		desired, err = m.desiredPolicy(ctx, true)
 	}
-	if err != nil {
+	if err != nil && len(desired.Levels) == 0 {
 		return desired, nil, err
 	}
+	m.unknownUser = err
 	observed, err := m.at.Policy(ctx, m.at.TeamID, fresh)
 	if err == nil && record.PlaceOf(m.rule) != m.Place {
 		err = checkReadable(observed)
@@ -119,8 +124,8 @@ func (m *member) compare(ctx context.Context, fresh bool) (desired terdutapi.Esc
 	return desired, terdut.PolicyDiff(&desired, observed), nil
 }
 
-// desiredPolicy returns the escalation policy that the rule specifies. It only reads the server's users if the rule
-// targets a user by name.
+// desiredPolicy returns the results of [render] for the rule. It only reads the server's users if the rule targets a user
+// by name.
 func (m *member) desiredPolicy(ctx context.Context, fresh bool) (policy terdutapi.EscalationPolicy, err error) {
 	var users []terdutapi.User
 	if namesUsers(m.rule) {
@@ -165,7 +170,7 @@ func (m *member) replace(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if m.w.IsApplied() {
+	if m.w.IsApplied() && m.unknownUser == nil {
 		m.w.Warning(v1alpha1.EventDriftCorrected, "restored the escalation policy, which had been changed on the server: %s",
 			strings.Join(differs, ", "))
 	} else {

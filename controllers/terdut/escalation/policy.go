@@ -1,6 +1,7 @@
 package escalation
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -18,35 +19,50 @@ import (
 const userRetry = time.Minute
 
 // render converts a TerdutEscalationRule into the escalation policy for the server, replacing usernames with user IDs.
-// It returns an error if a username is unknown, so that the existing policy on the server is left unchanged. The server
-// argument is the name of the TerdutServer, for use in that error.
+// The server argument is the name of the TerdutServer, for use in errors.
+//
+// If a username is unknown, render returns an error together with the policy for the other targets, so that one entry
+// does not block the rest. That policy has no levels if it is not certain to reach somebody, and must then not replace
+// the existing one. An on-call target is not certain, because the schedule may be empty.
 func render(rule *v1alpha1.TerdutEscalationRule, users []terdutapi.User, server string) (terdutapi.EscalationPolicy, error) {
 	policy := terdutapi.EscalationPolicy{
 		RepeatCount: int(rule.Spec.RepeatCount), FallbackTopic: rule.Spec.FallbackTopic, Levels: []terdutapi.EscalationLevel{},
 	}
+	reachesSomebody := rule.Spec.FallbackTopic != ""
+	var unknownField, unknownName string
 	for i, level := range rule.Spec.Levels {
-		targets := []terdutapi.EscalationTarget{}
+		var targets []terdutapi.EscalationTarget
 		for j, target := range level.Targets {
 			rendered := terdutapi.EscalationTarget{Kind: terdutapi.TargetKind(target.Kind)}
 			if target.Kind == v1alpha1.TargetUser {
 				found := slices.IndexFunc(users, func(user terdutapi.User) bool { return user.Username == target.Username })
 				if found < 0 {
-					field := fmt.Sprintf("spec.levels[%d].targets[%d].username", i, j)
-					return terdutapi.EscalationPolicy{}, userNotFound(field, target.Username, users, server)
+					unknownField = cmp.Or(unknownField, fmt.Sprintf("spec.levels[%d].targets[%d].username", i, j))
+					unknownName = cmp.Or(unknownName, target.Username)
+					continue
 				}
 				rendered.UserID = new(users[found].ID)
+				reachesSomebody = reachesSomebody || users[found].NtfyTopic != ""
 			}
 			targets = append(targets, rendered)
 		}
-		policy.Levels = append(policy.Levels, terdutapi.EscalationLevel{Timeout: string(level.Timeout), Targets: targets})
+		if len(targets) > 0 {
+			policy.Levels = append(policy.Levels, terdutapi.EscalationLevel{Timeout: string(level.Timeout), Targets: targets})
+		}
 	}
-	return policy, nil
+	switch {
+	case unknownField == "":
+		return policy, nil
+	case reachesSomebody && len(policy.Levels) > 0:
+		return policy, userNotFound(unknownField, unknownName, users, server, "the rule is applied without its unknown users")
+	}
+	return terdutapi.EscalationPolicy{}, userNotFound(unknownField, unknownName, users, server, "the rule is not applied")
 }
 
 // userNotFound returns the status error for a username that does not exist on the server. If a user with a similar name
 // exists, the message suggests that name, so that no one creates a second account for the same person.
-func userNotFound(field, name string, users []terdutapi.User, server string) error {
-	advice := "the rule is not applied until you remove that target, the user signs in once, " +
+func userNotFound(field, name string, users []terdutapi.User, server, outcome string) error {
+	advice := outcome + " until you remove that target, the user signs in once, " +
 		"or an administrator creates the account; for a new server see spec.bootstrap.firstUser of TerdutServer " + server
 	if i := slices.IndexFunc(users, func(user terdutapi.User) bool { return remote.SameName(user.Username, name) }); i >= 0 {
 		advice = fmt.Sprintf("write %q if you mean that user", users[i].Username)

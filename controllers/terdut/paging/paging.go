@@ -82,6 +82,7 @@ func conditionWithoutRule(f *facts) *metav1.Condition {
 	}
 	withUnknownUser := findUnknownUser(f.rules)
 	if withUnknownUser != nil {
+		cause = "has a TerdutEscalationRule with an unknown user"
 		advice = fmt.Sprintf("see TerdutEscalationRule %q: %s", withUnknownUser.Name, record.Ready(withUnknownUser).Message)
 	}
 	switch {

@@ -196,7 +196,7 @@ func TestChangeOfTheSpec(t *testing.T) {
 	})
 	x.AwaitCondition(f.Rule, "Ready", `False UserNotFound`)
 	x.Expect(x.Condition(f.Rule, "ReferencesResolved")).To(ContainSubstring("bob"))
-	x.Expect(x.Peer.Escalation(id).Levels).To(HaveLen(1))
+	x.Expect(x.Peer.Escalation(id).Levels).To(HaveExactElements(HaveField("Targets", HaveLen(2)), HaveField("Timeout", "2m0s")))
 	_, _, err = x.Peer.AddUser("bob")
 	x.Expect(err).NotTo(HaveOccurred())
 	x.Ready(f.Objects()...)

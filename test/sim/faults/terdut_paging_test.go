@@ -206,7 +206,8 @@ func TestTeamCountsWhoCanBeReached(t *testing.T) {
 			setTargets(alice), expectCannotPageSoon(""),
 			deleteUser("alice"), expectCannotPageSoon(nobodyToPage),
 			expectReadyMessage(tenantRule, "remove that target"),
-			setTargets(alice, bob), expectCannotPageSoon(nobodyToPage),
+			setTargets(alice, bob), expectCannotPageSoon("False UnmanagedPolicy"),
+			expectReadyMessage(tenantRule, "is applied without its unknown users"),
 			setTargets(bob), expectCannotPageSoon(""),
 		},
 		"two users leave in turn": {

@@ -1,0 +1,41 @@
+package escalation
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+func TestUnknownUserBlocksOnlyARuleThatMayReachNobody(t *testing.T) {
+	users := []terdutapi.User{{ID: 1, Username: "alice", NtfyTopic: "phone"}, {ID: 2, Username: "carol"}}
+	user := func(name string) v1alpha1.EscalationTarget {
+		return v1alpha1.EscalationTarget{Kind: v1alpha1.TargetUser, Username: name}
+	}
+	onCall := v1alpha1.EscalationTarget{Kind: v1alpha1.TargetOnCall}
+	for name, c := range map[string]struct {
+		other      v1alpha1.EscalationTarget
+		fallback   string
+		wantLevels int
+	}{
+		"a user with a topic":             {user("alice"), "", 1},
+		"a user without a topic":          {user("carol"), "", 0},
+		"the person on call":              {onCall, "", 0},
+		"the person on call, or fallback": {onCall, "fallback", 1},
+		"only a fallback":                 {user("dave"), "fallback", 0},
+	} {
+		rule := &v1alpha1.TerdutEscalationRule{}
+		rule.Spec.FallbackTopic = c.fallback
+		for _, target := range []v1alpha1.EscalationTarget{user("bob"), c.other} {
+			rule.Spec.Levels = append(rule.Spec.Levels, v1alpha1.EscalationLevel{Timeout: "5m", Targets: []v1alpha1.EscalationTarget{target}})
+		}
+		policy, err := render(rule, users, "terdut")
+		g := NewWithT(t)
+		g.Expect(status.HasReason(err, v1alpha1.ReasonUserNotFound)).To(BeTrue(), name)
+		g.Expect(err).To(MatchError(ContainSubstring(`no user "bob"`)), name)
+		g.Expect(policy.Levels).To(HaveLen(c.wantLevels), name)
+	}
+}
