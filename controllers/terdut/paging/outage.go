@@ -59,6 +59,14 @@ func serverDown(team *v1alpha1.TerdutTeam) metav1.Condition {
 			record.ServerOf(team)))
 }
 
+// serverMissing returns the CannotPage condition for a TerdutTeam whose TerdutServer was deleted. An external server may
+// still be running, but nothing checks that any more.
+func serverMissing(team *v1alpha1.TerdutTeam) metav1.Condition {
+	return status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonServerDown,
+		fmt.Sprintf("TerdutServer %s no longer exists, so alerts might not page anyone. Contact the server's owner",
+			record.ServerOf(team)))
+}
+
 // isLockedOut reports whether the operator lacks an API key that the server accepts. A problem in the TerdutServer's
 // Bootstrapped condition is not sufficient evidence, because a key rotation can fail while the current key still works.
 // The function therefore also tries to list the server's teams.

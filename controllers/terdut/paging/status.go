@@ -3,6 +3,7 @@ package paging
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -53,19 +54,21 @@ func markStarting(w *status.Writer, f *facts, c metav1.Condition) metav1.Conditi
 	return c
 }
 
-// ReportOutage reports whether a TerdutTeam's server is down or accepts none of the operator's API keys, and updates
-// the team's CannotPage condition accordingly. A server must be down for outageGrace before the condition is set.
+// ReportOutage reports whether a TerdutTeam's server is missing, down or accepts none of the operator's API keys. It
+// updates the team's CannotPage condition accordingly. A server must be down for outageGrace before the condition is set.
 //
 // The function saves the condition itself, because status.Writer.Finish does not write the status of a Ready resource
 // during an outage. Once the server has recovered, it removes the condition in memory and leaves the write to the
 // caller.
 func ReportOutage(ctx context.Context, resolver *access.Resolver, w *status.Writer, team *v1alpha1.TerdutTeam) (down bool, err error) {
-	server, err := troubledServer(ctx, resolver, team)
+	server, isMissing, err := troubledServer(ctx, resolver, team)
 	if err != nil {
 		return false, err
 	}
 	since := DownSince(server)
 	switch wait := outageGrace - w.Now().Sub(since); {
+	case isMissing:
+		err = w.SaveConditions(ctx, serverMissing(team))
 	case !since.IsZero() && wait > 0:
 		w.RequeueAfter(wait)
 	case !since.IsZero():
@@ -86,19 +89,26 @@ func ReportOutage(ctx context.Context, resolver *access.Resolver, w *status.Writ
 
 // troubledServer returns a team's TerdutServer if that server is down or reports a problem with the operator's API key.
 // Otherwise it returns nil. It also returns nil if the team has not been created on the server or its namespace is not
-// admitted, so that the server's state is not disclosed to that team.
-func troubledServer(ctx context.Context, resolver *access.Resolver, team *v1alpha1.TerdutTeam) (*v1alpha1.TerdutServer, error) {
+// admitted, so that the server's state is not disclosed to that team. isMissing is true if the TerdutServer on which the
+// team was created no longer exists.
+func troubledServer(
+	ctx context.Context, resolver *access.Resolver, team *v1alpha1.TerdutTeam,
+) (_ *v1alpha1.TerdutServer, isMissing bool, _ error) {
 	if record.Of(team) == nil {
-		return nil, nil
+		return nil, false, nil
 	}
 	server, err := resolver.Server(ctx, team)
+	if server == nil && err == nil {
+		namespace := record.ServerOf(team).Namespace
+		return nil, resolver.Scope.Contains(namespace) && !slices.Contains(resolver.Unreadable, namespace), nil
+	}
 	if DownSince(server).IsZero() && !mayLackKey(server) {
-		return nil, err
+		return nil, false, err
 	}
 	if admitted, admitErr := resolver.Admits(ctx, server, team.Namespace, false); !admitted {
-		return nil, admitErr
+		return nil, false, admitErr
 	}
-	return server, nil
+	return server, false, nil
 }
 
 // CopyToSource copies a TerdutTeam's CannotPage condition to one of its TerdutAlertSources. It only does so if the

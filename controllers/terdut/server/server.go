@@ -90,7 +90,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	w := r.Status.For(server)
 	switch err := r.Keys.StorePending(ctx, w, server); {
 	case w.Deleting():
-		return w.Finish(ctx, r.finalize(ctx, w, server, err))
+		found := &status.Findings{}
+		found.Add(r.finalize(ctx, w, server, err))
+		// The teams still depend on the server, so an outage must be reported.
+		if status.HasReason(found.Err, v1alpha1.ReasonTeamsAttached) {
+			w.RequeueAfter(terdut.ProbeInterval)
+			r.observeAvailable(ctx, server, found, false)
+		}
+		return w.Finish(ctx, found.Err, found.Conditions...)
 	case err != nil:
 		return w.Finish(ctx, err)
 	case w.Paused():

@@ -212,6 +212,19 @@ func TestRotationWithoutGrace(t *testing.T) {
 	)...)
 }
 
+func TestDeletedServerIsWatchedWhileItHasTeams(t *testing.T) {
+	expectCannotPage := expectCondition(tenantTeam, "CannotPage", "True ServerDown")
+	runWithoutSettling(t, givenReadyTeam("Auto",
+		remove(terdutServer), runFor(shortWait), expectCondition(terdutServer, "Available", "True Available"),
+		setServerFault(refserver.Below("", refserver.BadGateway)), runFor(2*time.Minute),
+		expectCondition(terdutServer, "Available", "Unknown ServerUnreachable"), expectCannotPage,
+		setServerFault(nil), runFor(2*time.Minute),
+		expectField(tenantTeam, `{.status.conditions[?(@.reason=="ServerDown")].type}`, ""),
+		annotate(terdutServer, v1alpha1.AnnotationForceOrphan, "true"), runFor(shortWait),
+		expectAbsent(terdutServer), expectCannotPage,
+	)...)
+}
+
 func TestServerRunsUntilTeamsAreCleanedUp(t *testing.T) {
 	runWithoutSettling(t, givenReadyTeam("Auto",
 		setServerFault(refserver.Below("", refserver.BadGateway)),
