@@ -1597,6 +1597,18 @@ spec:
                       rule: '!self.matches(r''^([^"]*,)? *(alertname=[^ ,"]+ +[a-zA-Z0-9_]+|[^"]*[^
                         ,"] +alertname)='') || oldSelf.hasValue() && oldSelf.value()
                         == self'
+                    - message: a value must not contain a comma, because the switch
+                        would never fire. Match a different label
+                      optionalOldSelf: true
+                      rule: '!self.matches(r''(^|,) *[a-zA-Z0-9_]+ *= *"([^"\\]|\\.)*,'')
+                        || oldSelf.hasValue() && oldSelf.value() == self'
+                    - message: alertname is required, because otherwise any alert
+                        could count as a heartbeat and page nobody. Add it, as in
+                        alertname=Watchdog,cluster=prod
+                      optionalOldSelf: true
+                      rule: size(self) == 0 || self.matches(r'(^|[,{ ])alertname *!?=
+                        *("[^"]|[^ ,"])') || oldSelf.hasValue() && oldSelf.value()
+                        == self
                   severity:
                     description: severity is the severity of the incident that the
                       dead man's switch opens, such as critical.

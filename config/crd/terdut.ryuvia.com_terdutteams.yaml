@@ -107,8 +107,9 @@ spec:
                     (oldSelf.hasValue() && oldSelf.value() == self)'
               oidc:
                 description: |-
-                  oidc maps groups of the identity provider to the team's members and owners. If a group is not set here, the
-                  operator removes it from the team on the server.
+                  oidc maps groups of the identity provider to the team's members and owners. If oidc is set, the operator removes
+                  any group that it omits from the team on the server, so {} removes both. Without oidc, the operator leaves the
+                  groups alone, except that it clears them once when you remove the field.
                 properties:
                   memberGroup:
                     description: memberGroup is the identity provider group whose
@@ -373,6 +374,11 @@ spec:
                 maxItems: 100
                 type: array
                 x-kubernetes-list-type: atomic
+              managesGroups:
+                description: |-
+                  managesGroups is true while the team's groups on the server may come from spec.oidc. The operator then clears them
+                  if that field is removed.
+                type: boolean
               observedGeneration:
                 default: -1
                 description: |-

@@ -1155,6 +1155,9 @@ var schemaYAML = typed.YAMLObject(`types:
           elementType:
             namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.FormerObject
           elementRelationship: atomic
+    - name: managesGroups
+      type:
+        scalar: boolean
     - name: observedGeneration
       type:
         scalar: numeric

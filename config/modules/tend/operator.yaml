@@ -611,8 +611,9 @@ spec:
         than ExternalName
       reason: Forbidden
 ---
-# Restricts the routes of a sandbox to its domain, so that it cannot take over production traffic. If two routes use the
-# same hostname, the one with the longer path wins. For equal paths, the older route wins.
+# Restricts the routes of a sandbox to its domain, so that it cannot take over production traffic. Without a domain,
+# no route is allowed. If two routes use the same hostname, the one with the longer path wins. For equal paths, the older
+# route wins.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -655,6 +656,11 @@ spec:
         variables.spec.?tls.orValue([]).map(tls, tls.?hosts.orValue([]).filter(host, request.operation == 'CREATE'
         || !dyn(oldObject.spec).?tls.orValue([]).exists(old, host in old.?hosts.orValue([]))))
   validations:
+    - expression: >-
+        variables.domain != '' || request.kind.kind == 'Application' && !has(variables.spec.route)
+      message: >-
+        this sandbox cannot have routes, because its AppClass has no domain. Ask the platform team to set one
+      reason: Forbidden
     - expression: >-
         variables.domain == '' || variables.hosts.all(host, ('.' + host).endsWith('.' + variables.domain))
       messageExpression: >-

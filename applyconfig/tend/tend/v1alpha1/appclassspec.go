@@ -29,7 +29,7 @@ type AppClassSpecApplyConfiguration struct {
 	QuotaOn *string `json:"quotaOn,omitempty"`
 	// domain is the DNS domain in which sandboxes may route hostnames, such as __APP__.apps.example.com. __APP__ is
 	// replaced with the name of the App. An admission policy in the Helm chart rejects hostnames outside this domain.
-	// By default, any hostname is allowed.
+	// Without a domain, sandboxes cannot have routes.
 	Domain *string `json:"domain,omitempty"`
 	// data configures the gateway through which the pods in a sandbox access their data sets. Its URL is published in
 	// the ConfigMap tend-sandbox-data in each sandbox.

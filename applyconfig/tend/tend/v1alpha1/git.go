@@ -21,7 +21,7 @@ type GitApplyConfiguration struct {
 	Path *string `json:"path,omitempty"`
 	// namespace is the namespace in which a promoted Application runs in production. __APP__ is replaced with the name
 	// of the App. Without __APP__, all Apps of the class share one namespace, and can therefore use each other's
-	// Secrets. If it is not set, the choice of namespace is left to your GitOps tool.
+	// Secrets. It is required. A class that was stored without it only promotes Apps that are already in Git.
 	Namespace *string `json:"namespace,omitempty"`
 	// tokenSecretRef refers to a Secret that contains a Git access token in the key token, and a CA certificate in
 	// ca.crt if the server uses a private CA. The token needs write access to the repository.

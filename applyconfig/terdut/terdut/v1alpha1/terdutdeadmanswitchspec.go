@@ -17,8 +17,8 @@ type TerdutDeadmanSwitchSpecApplyConfiguration struct {
 	// name is the name of the switch on the server, such as prod-watchdog. It must be unique within the team.
 	Name *string `json:"name,omitempty"`
 	// matcher selects the alert that is expected to keep arriving, using comma-separated label=value pairs, such as
-	// alertname=Watchdog,cluster=prod. Unnecessary quotes around a value are removed before the matcher is sent to the
-	// server.
+	// alertname=Watchdog,cluster=prod. It must name alertname, and no value may contain a comma. Unnecessary quotes
+	// around a value are removed before the matcher is sent to the server.
 	Matcher *string `json:"matcher,omitempty"`
 	// timeout is how long the server waits for a matching alert before it opens an incident.
 	Timeout *terdutv1alpha1.Duration `json:"timeout,omitempty"`

@@ -16,8 +16,9 @@ type TerdutTeamSpecApplyConfiguration struct {
 	// displayName is the team's name on the server, such as Payments. It must be unique on that server. Changing it
 	// renames the team.
 	DisplayName *string `json:"displayName,omitempty"`
-	// oidc maps groups of the identity provider to the team's members and owners. If a group is not set here, the
-	// operator removes it from the team on the server.
+	// oidc maps groups of the identity provider to the team's members and owners. If oidc is set, the operator removes
+	// any group that it omits from the team on the server, so {} removes both. Without oidc, the operator leaves the
+	// groups alone, except that it clears them once when you remove the field.
 	OIDC *TeamOIDCApplyConfiguration `json:"oidc,omitempty"`
 	// adoptionPolicy determines whether the operator adopts an existing team that has the same displayName and is not
 	// managed by another TerdutTeam. Auto adopts the team if this resource is in the server's namespace, or if the

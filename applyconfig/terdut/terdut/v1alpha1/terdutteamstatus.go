@@ -14,6 +14,9 @@ type TerdutTeamStatusApplyConfiguration struct {
 	RemoteStatusApplyConfiguration `json:""`
 	// teamID is the ID of the team on the server.
 	TeamID *int64 `json:"teamID,omitempty"`
+	// managesGroups is true while the team's groups on the server may come from spec.oidc. The operator then clears them
+	// if that field is removed.
+	ManagesGroups *bool `json:"managesGroups,omitempty"`
 	// adoptable identifies an existing team on the server with the same displayName. The operator adopts that team as
 	// soon as the TerdutServer's allowedTeams.adopt permits it.
 	Adoptable *AdoptableTeamApplyConfiguration `json:"adoptable,omitempty"`
@@ -102,6 +105,14 @@ func (b *TerdutTeamStatusApplyConfiguration) WithPendingCreate(value *PendingCre
 // If called multiple times, the TeamID field is set to the value of the last call.
 func (b *TerdutTeamStatusApplyConfiguration) WithTeamID(value int64) *TerdutTeamStatusApplyConfiguration {
 	b.TeamID = &value
+	return b
+}
+
+// WithManagesGroups sets the ManagesGroups field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ManagesGroups field is set to the value of the last call.
+func (b *TerdutTeamStatusApplyConfiguration) WithManagesGroups(value bool) *TerdutTeamStatusApplyConfiguration {
+	b.ManagesGroups = &value
 	return b
 }
 

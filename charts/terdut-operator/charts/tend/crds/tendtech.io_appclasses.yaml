@@ -202,7 +202,7 @@ spec:
                 description: |-
                   domain is the DNS domain in which sandboxes may route hostnames, such as __APP__.apps.example.com. __APP__ is
                   replaced with the name of the App. An admission policy in the Helm chart rejects hostnames outside this domain.
-                  By default, any hostname is allowed.
+                  Without a domain, sandboxes cannot have routes.
                 maxLength: 200
                 pattern: ^(__APP__[.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                 type: string
@@ -242,7 +242,7 @@ spec:
                     description: |-
                       namespace is the namespace in which a promoted Application runs in production. __APP__ is replaced with the name
                       of the App. Without __APP__, all Apps of the class share one namespace, and can therefore use each other's
-                      Secrets. If it is not set, the choice of namespace is left to your GitOps tool.
+                      Secrets. It is required. A class that was stored without it only promotes Apps that are already in Git.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -308,6 +308,12 @@ spec:
                     only supported if provider is GitLab
                   rule: self.repository.matches('^[^/]+/[^/]+$') || has(self.provider)
                     && self.provider == 'GitLab'
+                - message: namespace is required, so that promoted services do not
+                    share their Secrets. Set it to a name such as app-__APP__
+                  optionalOldSelf: true
+                  rule: has(self.__namespace__) && size(self.__namespace__) > 0 ||
+                    oldSelf.hasValue() && (!has(oldSelf.value().__namespace__) ||
+                    size(oldSelf.value().__namespace__) == 0)
               policies:
                 description: policies lists the network policies that the operator
                   creates in each sandbox.
@@ -436,6 +442,12 @@ spec:
             - caps
             - policies
             type: object
+            x-kubernetes-validations:
+            - message: caps.monthlyCost is not measured without cost. Set cost.url
+                to the address of OpenCost, or remove the budget
+              optionalOldSelf: true
+              rule: '!has(self.caps.monthlyCost) || has(self.cost) || oldSelf.hasValue()
+                && has(oldSelf.value().caps.monthlyCost) && !has(oldSelf.value().cost)'
         required:
         - spec
         type: object

@@ -82,8 +82,8 @@ spec:
               matcher:
                 description: |-
                   matcher selects the alert that is expected to keep arriving, using comma-separated label=value pairs, such as
-                  alertname=Watchdog,cluster=prod. Unnecessary quotes around a value are removed before the matcher is sent to the
-                  server.
+                  alertname=Watchdog,cluster=prod. It must name alertname, and no value may contain a comma. Unnecessary quotes
+                  around a value are removed before the matcher is sent to the server.
                 maxLength: 1024
                 minLength: 1
                 type: string
@@ -102,6 +102,16 @@ spec:
                   rule: '!self.matches(r''^([^"]*,)? *(alertname=[^ ,"]+ +[a-zA-Z0-9_]+|[^"]*[^
                     ,"] +alertname)='') || oldSelf.hasValue() && oldSelf.value() ==
                     self'
+                - message: a value must not contain a comma, because the switch would
+                    never fire. Match a different label
+                  optionalOldSelf: true
+                  rule: '!self.matches(r''(^|,) *[a-zA-Z0-9_]+ *= *"([^"\\]|\\.)*,'')
+                    || oldSelf.hasValue() && oldSelf.value() == self'
+                - message: alertname is required, because otherwise any alert could
+                    count as a heartbeat and page nobody. Add it, as in alertname=Watchdog,cluster=prod
+                  optionalOldSelf: true
+                  rule: self.matches(r'(^|[,{ ])alertname *!?= *("[^"]|[^ ,"])') ||
+                    oldSelf.hasValue() && oldSelf.value() == self
               name:
                 description: name is the name of the switch on the server, such as
                   prod-watchdog. It must be unique within the team.
