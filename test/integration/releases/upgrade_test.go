@@ -266,12 +266,19 @@ func (u upgrade) reconcileAll() {
 				if want := u.readiness(u.unfinished[key]); u.readiness(o) != want {
 					problem("%s: Ready was %s, and is %s: %s", key, want, u.readiness(o), ready.Message)
 				}
+			case key == routesWithoutDomain:
+				if ready.Reason != "ForeignHostname" || !meta.IsStatusConditionTrue(status.Conditions, "Running") {
+					problem("%s must keep running and report its route: %v", key, status.Conditions)
+				}
 			case stalled != lostDatabase(o) || (ready.Status == metav1.ConditionTrue) == lostDatabase(o):
 				problem("%s: Stalled=%t Ready=%s %s: %s", key, stalled, ready.Status, ready.Reason, ready.Message)
 			}
 		}
 	})
 }
+
+// routesWithoutDomain is an App that has a route although its class has no domain.
+const routesWithoutDomain = "/registry/tendtech.io/apps/notes-bot"
 
 // lostDatabase reports whether an object is a TerdutServer whose spec.database fields were pruned by the CRD of version
 // 0.2.
