@@ -133,7 +133,7 @@ func describeRemovedProtection(kind routeKind) {
 
 		Expect(shop.plugin(ctx, "rollback")).To(ContainSubstring("last served with that protection"))
 		Eventually(ctx, ask(office, "")).Should(Equal(goodVersion))
-		Eventually(ctx, shop.get).Should(HaveField("Status.Revision.OldPods", BeZero()))
+		Eventually(ctx, shop.get).Should(HaveField("Status.Revision.Image", HaveSuffix(goodVersion)))
 		Expect(ask(stranger, "")(ctx)).To(Equal(refusedAnswer))
 		record(ctx, "rollback", admitted, refused, goodVersion)
 	})
