@@ -70,7 +70,7 @@ func (d *demo) startGit(ctx context.Context, server gitServer) error {
 	}
 	_, err = d.kubectl(ctx, fmt.Sprintf(`patch appclass sandbox --type=merge -p={"spec":{`+
 		`"build":{"namespace":"platform-oncall","pipelines":["build-app"]},`+
-		`"git":{"url":%q,"repository":%q,"approverGroup":%q,"namespace":"app-__APP__",`+
+		`"git":{"url":%q,"repository":%q,"approverGroup":%q,"namespace":"payments",`+
 		`"tokenSecretRef":{"namespace":"platform-oncall","name":"gitea"}}}}`,
 		url, repository, gitea.Team))
 	return err
