@@ -267,7 +267,9 @@ func (u upgrade) reconcileAll() {
 					problem("%s: Ready was %s, and is %s: %s", key, want, u.readiness(o), ready.Message)
 				}
 			case key == routesWithoutDomain:
-				if ready.Reason != "ForeignHostname" || !meta.IsStatusConditionTrue(status.Conditions, "Running") {
+				// The earlier release, which runs after going back, accepts the route.
+				isReported := ready.Reason == "ForeignHostname" || *release != ""
+				if !isReported || !meta.IsStatusConditionTrue(status.Conditions, "Running") {
 					problem("%s must keep running and report its route: %v", key, status.Conditions)
 				}
 			case stalled != lostDatabase(o) || (ready.Status == metav1.ConditionTrue) == lostDatabase(o):
