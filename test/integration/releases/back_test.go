@@ -7,9 +7,11 @@ import (
 	"net/http/httputil"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
 // TestGoingBack runs the binary of the latest release over what today's operator has reconciled, as after helm
@@ -28,7 +30,10 @@ func TestGoingBack(t *testing.T) {
 			for _, stop := range stops {
 				u.Expect(stop()).To(Succeed())
 			}
-			upgraded := u.current().Cluster
+			// The binary runs on the real clock, so it ends the fixture's drill once that is overdue.
+			upgraded := u.current().Cluster.where(func(o *unstructured.Unstructured) bool {
+				return !strings.HasSuffix(o.GetName(), "-db-drill")
+			})
 
 			u.startRelease()
 			u.reconcileAll()
