@@ -7,11 +7,12 @@ import (
 	"net/http/httputil"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // TestGoingBack runs the binary of the latest release over what today's operator has reconciled, as after helm
@@ -32,7 +33,7 @@ func TestGoingBack(t *testing.T) {
 			}
 			// The binary runs on the real clock, so it ends the fixture's drill once that is overdue.
 			upgraded := u.current().Cluster.where(func(o *unstructured.Unstructured) bool {
-				return !strings.HasSuffix(o.GetName(), "-db-drill")
+				return o.GetLabels()[steward.LabelDrillOf] == ""
 			})
 
 			u.startRelease()
