@@ -56,6 +56,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &terdutv1alpha1.RetiringKeyApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("RetiringObject"):
 		return &terdutv1alpha1.RetiringObjectApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("RevokedIntegration"):
+		return &terdutv1alpha1.RevokedIntegrationApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("SecretKeyRef"):
 		return &terdutv1alpha1.SecretKeyRefApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ServerBootstrap"):

@@ -16,8 +16,8 @@ maintainers:
 # Each subchart contains only the custom resource definitions of a module.
 dependencies:
   - {name: terdut, version: 0.0.0, condition: modules.terdut.enabled}
-  - {name: steward, version: 0.0.0, condition: modules.steward.enabled}
-  - {name: tend, version: 0.0.0, condition: modules.tend.enabled}
+  - {name: steward, version: 0.0.0, condition: "modules.steward.enabled,steward.byDefault"}
+  - {name: tend, version: 0.0.0, condition: "modules.tend.enabled,tend.byDefault"}
 annotations:
   artifacthub.io/license: Apache-2.0
   artifacthub.io/category: monitoring-logging

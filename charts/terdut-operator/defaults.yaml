@@ -1,5 +1,6 @@
 # Generated from values.yaml by make generate. Do not edit.
 affinity: {}
+allowDropped: []
 allowOwnNamespace: false
 containerSecurityContext:
   allowPrivilegeEscalation: false
@@ -29,13 +30,12 @@ metrics:
       grafana_dashboard: "1"
   enabled: true
   serviceMonitor:
-    enabled: false
+    enabled: null
     interval: ""
     labels: {}
     servers: []
 modules:
   steward:
-    enabled: false
     rules: {}
     site:
       backupServiceAccount: ""
@@ -62,7 +62,6 @@ modules:
       waitImage: ""
   tend:
     class: {}
-    enabled: false
     perimeter:
       apiServer: []
       cilium: false
@@ -80,13 +79,13 @@ modules:
 nameOverride: ""
 networkPolicy:
   egress: []
-  enabled: false
+  enabled: null
   metricsFrom: []
 nodeSelector: {}
 overlapCheck: auto
 podAnnotations: {}
 podDisruptionBudget:
-  enabled: false
+  enabled: null
   maxUnavailable: 1
 podLabels: {}
 podSecurityContext:

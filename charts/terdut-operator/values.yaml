@@ -1,5 +1,6 @@
 # Default values for the terdut-operator chart. A comment that begins with "# --" documents the value below it. The
-# table in README.md is generated from these comments.
+# table in README.md is generated from these comments. Some `enabled` values are null or commented out, so that an
+# upgrade can tell an explicit `false` from a value that was dropped.
 
 # -- Number of operator pods for each module. One pod is the leader, and the others are on standby. Use 2 on a cluster
 # with several nodes.
@@ -40,7 +41,8 @@ modules:
     # -- Enables the steward module, which manages the `Application` kind: a service with its database, cache, queue and
     # alerts. The module runs in its own Deployment with its own permissions. Top-level values, such as `resources`,
     # apply to every module. See docs/services/deploy.md.
-    enabled: false
+    # To turn the module off again, write `false`.
+    # enabled: false
     # -- Admission rules for Applications, as a map of named rule sets. Each set has a `namespaceSelector` and an
     # `action`, which must be `Warn` or `Deny`. A set also contains one or more rules: `registries`, `domains`
     # (optionally with `allowWildcards`), `gateways`, `ingressClasses`, `certificateIssuers`, `tiers`,
@@ -123,7 +125,8 @@ modules:
     # production. The module runs in its own Deployment with its own permissions and admission policies. It cannot be
     # combined with `watchNamespaces`. Once the module is installed, `kubectl get app` lists Apps instead of Argo CD's
     # Applications. See docs/sandboxes/classes.md.
-    enabled: false
+    # To turn the module off again, write `false`.
+    # enabled: false
     # -- Group whose members may create Apps. Default: only administrators may create them.
     users: ""
     # -- Creates an AppClass named `sandbox` with this spec, such as
@@ -173,9 +176,13 @@ leaseSuffix: ""
 # -- `helm install` fails if another operator already runs the same module for one of the same namespaces. This value
 # selects where it searches. `cluster` searches all namespaces. `auto` does the same, unless `watchNamespaces` is set:
 # it then searches only the release's namespace and the watched namespaces, which does not require cluster-wide
-# permissions. `none` disables the check, and also disables the list of dropped values that Helm prints after an
-# upgrade. The check never blocks an upgrade.
+# permissions. `none` disables the check, and also the check for dropped values. The search for other operators never
+# blocks an upgrade.
 overlapCheck: auto
+
+# -- `helm upgrade` fails if it would drop a value of a module or of a safeguard. To drop such a value on purpose, list
+# its path here, or the beginning of its path, such as `modules.steward.rules.teams`. See docs/operate/install.md.
+allowDropped: []
 
 crds:
   # -- Lets the operator upgrade its installed CRDs at startup, and create any missing CRDs for the enabled modules. The
@@ -271,14 +278,16 @@ priorityClassName: ""
 
 podDisruptionBudget:
   # -- Creates a PodDisruptionBudget for the operator. It is useful with two or more replicas.
-  enabled: false
+  # Default: off. To turn it off later, write `false`.
+  enabled: null
   # -- Number or percentage of operator pods that may be unavailable.
   maxUnavailable: 1
 
 networkPolicy:
   # -- Creates a NetworkPolicy that blocks all incoming traffic to the operator, except metrics requests from the peers
   # in `metricsFrom`. After you enable it, check that the kubelet's probes still reach the pod.
-  enabled: false
+  # Default: off. To turn it off later, write `false`.
+  enabled: null
   # -- Peers that may scrape the operator's metrics, in the format of a NetworkPolicy's `from` field.
   metricsFrom: []
   # -- Destinations that the operator may connect to, in the format of a NetworkPolicy's `egress` field. The operator
@@ -292,7 +301,8 @@ metrics:
   serviceMonitor:
     # -- Creates a ServiceMonitor for the operator's metrics, and a PrometheusRule with alerts. Requires the Prometheus
     # operator and `metrics.enabled`.
-    enabled: false
+    # Default: off. To turn it off later, write `false`.
+    enabled: null
     # -- Labels to add to the ServiceMonitor and the PrometheusRule.
     labels: {}
     # -- Scrape interval. Default: Prometheus's global interval.

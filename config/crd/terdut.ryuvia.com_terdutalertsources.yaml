@@ -474,6 +474,29 @@ spec:
                   retiring describes the previous integration, whose key is still valid after a rotation. It is an object with the
                   fields id, createdAt and deleteAfter. It has no schema, because operator version 0.1 stored a list in this field.
                 x-kubernetes-preserve-unknown-fields: true
+              revoked:
+                description: |-
+                  revoked lists the last integrations that key rotations have replaced. The operator deletes them again if a restored
+                  database brings them back.
+                items:
+                  description: RevokedIntegration identifies an integration whose
+                    key must no longer work.
+                  properties:
+                    createdAt:
+                      description: createdAt is when the server created the integration.
+                      format: date-time
+                      type: string
+                    id:
+                      description: id is the ID that the integration had on the server.
+                      format: int64
+                      type: integer
+                  required:
+                  - createdAt
+                  - id
+                  type: object
+                maxItems: 10
+                type: array
+                x-kubernetes-list-type: atomic
               rotated:
                 description: rotated is the last value of the terdut.ryuvia.com/rotate
                   annotation that the operator has handled.

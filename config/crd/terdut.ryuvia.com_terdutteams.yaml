@@ -75,19 +75,20 @@ spec:
                 default: Auto
                 description: |-
                   adoptionPolicy determines whether the operator adopts an existing team that has the same displayName and is not
-                  managed by another TerdutTeam. Auto adopts the team if this resource is in the server's namespace, or if the
-                  server's allowedTeams.adopt permits it. Never reports a NameConflict instead. Defaults to Auto.
+                  managed by another TerdutTeam. Auto adopts the team if this resource is in the server's namespace, if a deleted
+                  TerdutTeam of this namespace left the team behind, or if the server's allowedTeams.adopt permits it. Never reports
+                  a NameConflict instead. Defaults to Auto.
                 enum:
                 - Auto
                 - Never
                 type: string
               deletionPolicy:
-                default: Delete
+                default: Orphan
                 description: |-
-                  deletionPolicy determines what happens to the team on the server when this TerdutTeam is deleted. Delete removes
-                  the team and everything in it, and Orphan keeps the team. The team's own API key is revoked in both cases. If
-                  another TerdutTeam in this namespace is waiting for the same displayName, it takes over the team instead.
-                  Defaults to Delete.
+                  deletionPolicy determines what happens to the team on the server when this TerdutTeam is deleted. Orphan keeps the
+                  team, and a later TerdutTeam in this namespace with the same displayName gets it back. Delete removes the team and
+                  everything in it, unless another TerdutTeam in this namespace is waiting for the same displayName. The team's own
+                  API key is revoked in both cases. Defaults to Orphan.
                 enum:
                 - Delete
                 - Orphan
@@ -258,6 +259,11 @@ spec:
                 - account
                 - secretName
                 type: object
+              deletionPolicyChecked:
+                description: |-
+                  deletionPolicyChecked is true once the operator has made sure that a deletionPolicy of Delete comes from a user.
+                  Before version 0.12, the API server stored Delete as the default.
+                type: boolean
               earlier:
                 description: |-
                   earlier identifies this resource's objects in a database that the server used before. If the server returns to
@@ -549,9 +555,7 @@ spec:
           rule: size(self.metadata.name) <= 200
         - fieldPath: .spec.serverRef
           message: serverRef is immutable once the team exists on a server. To move
-            the team, create a TerdutTeam on the other server and update each teamRef.
-            Deleting this TerdutTeam also deletes the team and its escalation policy,
-            dead man's switches and webhook keys, unless deletionPolicy is Orphan
+            the team, create a TerdutTeam on the other server and update each teamRef
           rule: '!has(oldSelf.status) || !has(oldSelf.status.remote) || self.spec.serverRef.name
             == oldSelf.spec.serverRef.name && has(self.spec.serverRef.__namespace__)
             == has(oldSelf.spec.serverRef.__namespace__) && (!has(self.spec.serverRef.__namespace__)

@@ -28,7 +28,7 @@ func readme(chart string) (string, error) {
 	if !found {
 		return "", errors.New("README.md has no place for the values")
 	}
-	content, err := table(string(values))
+	content, err := table(strings.ReplaceAll(string(values), "  # enabled: false\n", "  enabled: false\n"))
 	return before + begin + content + end + after, err
 }
 

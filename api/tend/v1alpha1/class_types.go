@@ -51,8 +51,8 @@ type AppClassSpec struct {
 	// +kubebuilder:validation:MaxProperties=24
 	ExtraCaps map[string]Limit `json:"extraCaps,omitempty"`
 	// priorityClasses lists the PriorityClasses that pods in a sandbox may use, such as low-priority. An empty list
-	// allows none. If the cluster has a default PriorityClass, include it in the list. If the field is not set, all
-	// classes are allowed.
+	// allows none. If the cluster has a default PriorityClass, include it in the list. If the field is not set, only
+	// the default class is allowed, and a sandbox keeps any other class for as long as its workloads use it.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32

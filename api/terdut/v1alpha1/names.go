@@ -1,6 +1,7 @@
 package v1alpha1
 
 import (
+	"strconv"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -75,6 +76,12 @@ func IsOn(o metav1.Object, annotation string) bool { return o.GetAnnotations()[a
 
 // CredentialsSecretName returns the name of the Secret that stores the operator's API key for a TerdutServer.
 func CredentialsSecretName(server string) string { return server + "-operator-credentials" }
+
+// KeptTeamSecretName returns the name of the Secret, in the namespace of a TerdutServer, that records which namespace
+// left the team with the given ID on that server.
+func KeptTeamSecretName(server string, team int64) string {
+	return server + "-kept-team-" + strconv.FormatInt(team, 10)
+}
 
 // FirstUserSecretName returns the name of the Secret that stores the username and password of a TerdutServer's first
 // user.

@@ -107,9 +107,23 @@ type TerdutAlertSourceStatus struct {
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Retiring *RetiringIntegration `json:"retiring,omitempty"`
+	// revoked lists the last integrations that key rotations have replaced. The operator deletes them again if a restored
+	// database brings them back.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	Revoked []RevokedIntegration `json:"revoked,omitempty"`
 	// testAlert shows how the server handled the last test alert of the Application that owns this alert source.
 	// +optional
 	TestAlert *TestAlertStatus `json:"testAlert,omitempty"`
+}
+
+// RevokedIntegration identifies an integration whose key must no longer work.
+type RevokedIntegration struct {
+	// id is the ID that the integration had on the server.
+	ID int64 `json:"id"`
+	// createdAt is when the server created the integration.
+	CreatedAt metav1.Time `json:"createdAt"`
 }
 
 // RetiringIntegration is an integration that a key rotation has replaced, and that is deleted after the grace period.

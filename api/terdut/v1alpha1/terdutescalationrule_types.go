@@ -39,7 +39,8 @@ type TerdutEscalationRuleSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
 	RepeatCount int32 `json:"repeatCount"`
-	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached, such as payments-fallback.
+	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached. Choose a long, random name of your
+	// own, such as pages-7fq2xk9vd4mw, because anyone who can guess it may be able to read the pages.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^[-_A-Za-z0-9]*$`
@@ -51,9 +52,9 @@ type TerdutEscalationRuleSpec struct {
 	Levels []EscalationLevel `json:"levels"`
 	// deletionPolicy determines what happens to the policy on the server when this TerdutEscalationRule is deleted.
 	// Delete clears the policy, or replaces it if another rule is waiting for the same team. Orphan keeps the policy.
-	// Defaults to Delete.
+	// Defaults to Orphan.
 	// +optional
-	// +kubebuilder:default=Delete
+	// +kubebuilder:default=Orphan
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 
@@ -98,6 +99,10 @@ type EscalationTarget struct {
 // TerdutEscalationRuleStatus is the observed state of a TerdutEscalationRule.
 type TerdutEscalationRuleStatus struct {
 	RemoteStatus `json:",inline"`
+	// deletionPolicyChecked is true once the operator has made sure that a deletionPolicy of Delete comes from a user.
+	// Before version 0.12, the API server stored Delete as the default.
+	// +optional
+	DeletionPolicyChecked bool `json:"deletionPolicyChecked,omitempty"`
 	// retiring lists objects on the server that have been replaced and still have to be deleted.
 	//
 	// Deprecated: only operator version 0.1 wrote it.

@@ -201,7 +201,8 @@ type ServerNotify struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	NtfyURL string `json:"ntfyURL,omitempty"`
-	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached, such as oncall-fallback.
+	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached. Choose a long, random name of your
+	// own, such as pages-7fq2xk9vd4mw, because anyone who can guess it may be able to read the pages.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^[-_A-Za-z0-9]*$`

@@ -18,7 +18,7 @@ import (
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Cannot Page",type=string,JSONPath=`.status.conditions[?(@.type=="CannotPage")].status`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 200",message="metadata.name may have at most 200 characters: shorten it"
-// +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.remote) || self.spec.serverRef.name == oldSelf.spec.serverRef.name && has(self.spec.serverRef.__namespace__) == has(oldSelf.spec.serverRef.__namespace__) && (!has(self.spec.serverRef.__namespace__) || self.spec.serverRef.__namespace__ == oldSelf.spec.serverRef.__namespace__) || has(self.spec.serverRef.__namespace__) && has(oldSelf.status.remote.server) && oldSelf.status.remote.server == self.spec.serverRef.__namespace__ + '/' + self.spec.serverRef.name",fieldPath=".spec.serverRef",message="serverRef is immutable once the team exists on a server. To move the team, create a TerdutTeam on the other server and update each teamRef. Deleting this TerdutTeam also deletes the team and its escalation policy, dead man's switches and webhook keys, unless deletionPolicy is Orphan"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.remote) || self.spec.serverRef.name == oldSelf.spec.serverRef.name && has(self.spec.serverRef.__namespace__) == has(oldSelf.spec.serverRef.__namespace__) && (!has(self.spec.serverRef.__namespace__) || self.spec.serverRef.__namespace__ == oldSelf.spec.serverRef.__namespace__) || has(self.spec.serverRef.__namespace__) && has(oldSelf.status.remote.server) && oldSelf.status.remote.server == self.spec.serverRef.__namespace__ + '/' + self.spec.serverRef.name",fieldPath=".spec.serverRef",message="serverRef is immutable once the team exists on a server. To move the team, create a TerdutTeam on the other server and update each teamRef"
 type TerdutTeam struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -47,17 +47,18 @@ type TerdutTeamSpec struct {
 	// +optional
 	OIDC *TeamOIDC `json:"oidc,omitempty"`
 	// adoptionPolicy determines whether the operator adopts an existing team that has the same displayName and is not
-	// managed by another TerdutTeam. Auto adopts the team if this resource is in the server's namespace, or if the
-	// server's allowedTeams.adopt permits it. Never reports a NameConflict instead. Defaults to Auto.
+	// managed by another TerdutTeam. Auto adopts the team if this resource is in the server's namespace, if a deleted
+	// TerdutTeam of this namespace left the team behind, or if the server's allowedTeams.adopt permits it. Never reports
+	// a NameConflict instead. Defaults to Auto.
 	// +optional
 	// +kubebuilder:default=Auto
 	AdoptionPolicy AdoptionPolicy `json:"adoptionPolicy,omitempty"`
-	// deletionPolicy determines what happens to the team on the server when this TerdutTeam is deleted. Delete removes
-	// the team and everything in it, and Orphan keeps the team. The team's own API key is revoked in both cases. If
-	// another TerdutTeam in this namespace is waiting for the same displayName, it takes over the team instead.
-	// Defaults to Delete.
+	// deletionPolicy determines what happens to the team on the server when this TerdutTeam is deleted. Orphan keeps the
+	// team, and a later TerdutTeam in this namespace with the same displayName gets it back. Delete removes the team and
+	// everything in it, unless another TerdutTeam in this namespace is waiting for the same displayName. The team's own
+	// API key is revoked in both cases. Defaults to Orphan.
 	// +optional
-	// +kubebuilder:default=Delete
+	// +kubebuilder:default=Orphan
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 
@@ -110,6 +111,10 @@ type TerdutTeamStatus struct {
 	// if that field is removed.
 	// +optional
 	ManagesGroups bool `json:"managesGroups,omitempty"`
+	// deletionPolicyChecked is true once the operator has made sure that a deletionPolicy of Delete comes from a user.
+	// Before version 0.12, the API server stored Delete as the default.
+	// +optional
+	DeletionPolicyChecked bool `json:"deletionPolicyChecked,omitempty"`
 	// adoptable identifies an existing team on the server with the same displayName. The operator adopts that team as
 	// soon as the TerdutServer's allowedTeams.adopt permits it.
 	// +optional

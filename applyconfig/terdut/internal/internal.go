@@ -296,6 +296,15 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: id
       type:
         scalar: numeric
+- name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RevokedIntegration
+  map:
+    fields:
+    - name: createdAt
+      type:
+        namedType: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    - name: id
+      type:
+        scalar: numeric
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.SecretKeyRef
   map:
     fields:
@@ -708,6 +717,12 @@ var schemaYAML = typed.YAMLObject(`types:
           elementType:
             namedType: __untyped_deduced_
           elementRelationship: separable
+    - name: revoked
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RevokedIntegration
+          elementRelationship: atomic
     - name: rotated
       type:
         scalar: string
@@ -828,7 +843,7 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: deletionPolicy
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.DeletionPolicy
-      default: Delete
+      default: Orphan
     - name: fallbackTopic
       type:
         scalar: string
@@ -856,6 +871,9 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - type
+    - name: deletionPolicyChecked
+      type:
+        scalar: boolean
     - name: earlier
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.EarlierObjects
@@ -1119,7 +1137,7 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: deletionPolicy
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.DeletionPolicy
-      default: Delete
+      default: Orphan
     - name: displayName
       type:
         scalar: string
@@ -1146,6 +1164,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: credentials
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TeamCredentials
+    - name: deletionPolicyChecked
+      type:
+        scalar: boolean
     - name: earlier
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.EarlierObjects

@@ -106,13 +106,6 @@ spec:
         'App ' + request.name + ' belongs to ' + variables.owner
         + '. Only its owner, members of spec.owner.group and App administrators can change or delete it'
       reason: Forbidden
-    - expression: >-
-        request.operation != 'DELETE' || oldObject.spec.?deletionPolicy.orValue('Retain') == 'Delete'
-      message: >-
-        the App cannot be deleted while its deletion policy is Retain, because the sandbox would keep running without a
-        budget. To delete the sandbox and its data too, set spec.deletionPolicy to Delete. Otherwise, ask the platform
-        team to delete the App
-      reason: Forbidden
     # An App that was stored by the original Tend operator has no classRef yet, so its class may be set once.
     - expression: >-
         request.operation != 'UPDATE' || !has(oldObject.spec.classRef) || object.spec.classRef == oldObject.spec.classRef

@@ -403,7 +403,7 @@ spec:
   levels: []
   fallbackTopic: https://ntfy.sh/payments
 #> a.yaml: TerdutEscalationRule default/a
-#>   spec.fallbackTopic: must be text such as payments-fallback, without "://"
+#>   spec.fallbackTopic: must be text such as pages-7fq2xk9vd4mw, without "://"
 #>   spec.levels: must not be empty: set it to a list such as [{targets: [{kind: oncall}], timeout: 24h}]
 #> error: the manifest has 2 mistakes
 ---

@@ -152,6 +152,21 @@ rules:
   - patch
   - watch
 - apiGroups:
+  - rbac.authorization.k8s.io
+  resourceNames:
+  - tend-owner
+  resources:
+  - rolebindings
+  verbs:
+  - delete
+- apiGroups:
+  - scheduling.k8s.io
+  resources:
+  - priorityclasses
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - tekton.dev
   resources:
   - pipelineruns

@@ -3,12 +3,42 @@ apiVersion: v1
 kind: Namespace
 metadata: {name: oncall}
 ---
+apiVersion: barmancloud.cnpg.io/v1
+kind: ObjectStore
+metadata: {name: backups, namespace: oncall}
+spec:
+  retentionPolicy: 30d
+  instanceSidecarConfiguration:
+    env: # some S3 services reject the checksums that the barman-cloud plugin sends by default
+      - {name: AWS_REQUEST_CHECKSUM_CALCULATION, value: when_required}
+      - {name: AWS_RESPONSE_CHECKSUM_VALIDATION, value: when_required}
+  configuration:
+    destinationPath: s3://oncall-backups/ # a bucket that no team can read
+    endpointURL: http://s3.s3.svc:8333 # your S3 service, outside the cluster; remove the line for AWS
+    s3Credentials:
+      accessKeyId: {name: s3, key: id}
+      secretAccessKey: {name: s3, key: key}
+    data: {compression: gzip, immediateCheckpoint: true}
+    wal: {compression: gzip}
+---
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata: {name: terdut-db, namespace: oncall}
 spec:
   instances: 1
   storage: {size: 2Gi}
+  plugins:
+    - {name: barman-cloud.cloudnative-pg.io, isWALArchiver: true, parameters: {barmanObjectName: backups}}
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata: {name: terdut-db, namespace: oncall}
+spec:
+  cluster: {name: terdut-db}
+  schedule: "0 0 3 * * *"
+  immediate: true
+  method: plugin
+  pluginConfiguration: {name: barman-cloud.cloudnative-pg.io}
 ---
 apiVersion: terdut.ryuvia.com/v1alpha1
 kind: TerdutServer
@@ -23,6 +53,7 @@ spec:
     gatewayListener: infra/public/https
   notify:
     ntfyURL: http://ntfy.oncall.svc:8080
+    tokenSecretRef: {name: ntfy, key: token}
     repeatEvery: 15m
   bootstrap:
     firstUser: {username: alice, email: alice@example.com}
@@ -32,7 +63,7 @@ spec:
       selector:
         matchLabels: {kubernetes.io/metadata.name: payments}
 ---
-# This ntfy server has no authentication. Anyone who knows a topic's name can subscribe and publish to it.
+# Only the on-call server can publish to this ntfy server, and each person can read only their own topic.
 apiVersion: platform.steward.sh/v1alpha1
 kind: Application
 metadata: {name: ntfy, namespace: oncall}
@@ -51,6 +82,11 @@ spec:
       - {name: NTFY_LISTEN_HTTP, value: ":8080"}
       - {name: NTFY_BASE_URL, value: "https://ntfy.example.com"}
       - {name: NTFY_BEHIND_PROXY, value: "true"}
+      - {name: NTFY_AUTH_DEFAULT_ACCESS, value: deny-all}
+      - {name: NTFY_AUTH_ACCESS, value: "terdut:*:write-only,alice:alice:read-only"}
+      - {name: NTFY_AUTH_FILE, value: /tmp/users.db} # ntfy fills this file from the other variables at each start
+      - {name: NTFY_AUTH_USERS, valueFrom: {secretKeyRef: {name: ntfy, key: users}}}
+      - {name: NTFY_AUTH_TOKENS, valueFrom: {secretKeyRef: {name: ntfy, key: tokens}}}
   observability:
     metrics: {enabled: false}
   route: {hostnames: [ntfy.example.com]}

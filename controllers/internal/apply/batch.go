@@ -21,6 +21,8 @@ type Batch struct {
 	// New indicates that the owner probably has no objects yet. The Batch then tries to create each object without
 	// first checking whether it exists.
 	New bool
+	// Finalizing makes the Batch write although the owner is being deleted. It is for objects that outlive their owner.
+	Finalizing bool
 
 	applier     *Applier
 	owner       client.Object
@@ -174,6 +176,9 @@ func (b *Batch) update(
 // checkOwner reports whether the owner exists and is not being deleted. A positive result is remembered to save further
 // API requests.
 func (b *Batch) checkOwner(ctx context.Context) (exists bool, err error) {
+	if b.Finalizing {
+		return true, nil
+	}
 	if !b.ownerExists {
 		b.ownerExists, err = b.applier.isOwnerAlive(ctx, b.owner)
 	}

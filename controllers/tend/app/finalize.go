@@ -2,9 +2,13 @@ package app
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -15,9 +19,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// finalize handles the deletion of an App. If spec.deletionPolicy is Delete, it deletes the sandbox's namespace, unless
-// the App is only being deleted because its CRD is. Otherwise the namespace keeps running with its network policies and
-// quotas.
+// finalize handles the deletion of an App. If spec.deletionPolicy is Delete, it deletes the sandbox's namespace.
+// Otherwise it stops the sandbox and keeps its data. If the App is only being deleted because its CRD is, the sandbox
+// keeps running.
 //
 // The finalizer is only removed after package review has tried to withdraw any unmerged promotion pull request.
 func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alpha1.App) error {
@@ -36,10 +40,14 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	if err = r.Client.Get(ctx, client.ObjectKey{Name: app.Spec.ClassRef.Name}, box.Class); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read AppClass %s: %w", app.Spec.ClassRef.Name, err)
 	}
-	if deletes {
-		if err = r.deleteNamespace(ctx, w, box); err != nil {
-			return err
-		}
+	switch {
+	case deletes:
+		err = r.deleteNamespace(ctx, w, box)
+	case !crdDeleted:
+		err = r.shutDown(ctx, w, box)
+	}
+	if err != nil {
+		return err
 	}
 	if promotion.NeedsWithdrawal(app) {
 		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonProgressing,
@@ -47,10 +55,44 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 			app.Status.Promotion.Branch)
 	}
 	if !deletes {
-		w.Event(v1alpha1.EventRetained, "kept Namespace %s with its policies and quota", box.Name())
+		w.Event(v1alpha1.EventRetained, "kept Namespace %s with its data, policies and quota", box.Name())
 	}
 	return w.RemoveFinalizer(ctx)
 }
+
+// shutDown removes the owner's access to a retained sandbox and suspends it, because no budget or expiry applies once
+// the App is gone. It returns an error until no pod is left to stop.
+func (r *Reconciler) shutDown(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
+	switch namespace, err := r.readNamespace(ctx, box); {
+	// The namespace belongs to somebody else, or is being deleted.
+	case status.HasReason(err, v1alpha1.ReasonNamespaceTaken, v1alpha1.ReasonProgressing):
+		return nil
+	case namespace == nil:
+		return err
+	}
+	box.Stop = v1alpha1.ReasonRequested
+	binding := &rbacv1.RoleBinding{}
+	err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: sandbox.BindingName}, binding)
+	if err == nil && owns(box.App, binding) {
+		err = r.delete(ctx, w, "RoleBinding", binding)
+	}
+	err = errors.Join(client.IgnoreNotFound(err), r.blockNewPods(ctx, w, box).Err)
+	if _, stopErr := r.suspend(ctx, w, box); err != nil || stopErr != nil {
+		return errors.Join(err, stopErr)
+	}
+	pods := &corev1.PodList{}
+	if err = r.Live.List(ctx, pods, client.InNamespace(box.Name())); err != nil {
+		return fmt.Errorf("list the pods in %s: %w", box.Name(), err)
+	}
+	if slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool { return sandbox.IsLive(&pod) }) {
+		return status.RetryAfter(status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonProgressing,
+			"waiting for the pods in Namespace %s to stop", box.Name()), stopPoll)
+	}
+	return nil
+}
+
+// stopPoll is the interval for checking whether the pods of a deleted App have stopped.
+const stopPoll = 5 * time.Second
 
 // deleteNamespace deletes the sandbox's namespace and the App's Argo CD AppProjects. It does nothing if the namespace
 // exists but does not belong to this App. Until the namespace is gone, it returns an error that describes what the

@@ -25,6 +25,7 @@ func (r *Reconciler) apply(
 			continue
 		}
 		batch := r.Applier.For(app)
+		batch.Finalizing = w.Deleting()
 		seen, err := batch.Cached(ctx, object)
 		if err != nil {
 			return status.Rejected(err, condition, "an object of the sandbox")

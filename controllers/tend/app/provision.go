@@ -49,7 +49,7 @@ func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbo
 
 // applyQuota applies the sandbox's ResourceQuotas and LimitRange. It returns an error until the status of each quota
 // shows the desired limits, because Kubernetes does not enforce a quota before then. The returned warnings name the
-// quotas that the current usage exceeds.
+// quotas that the current usage exceeds, and the PriorityClasses that are only tolerated.
 func (r *Reconciler) applyQuota(ctx context.Context, w *status.Writer, box sandbox.Sandbox) ([]warning.Warning, error) {
 	caps := box.Quota(box.Hard())
 	if err := r.apply(ctx, w, box.App, v1alpha1.ConditionCapsEnforced, caps, box.LimitRange()); err != nil {
@@ -57,7 +57,13 @@ func (r *Reconciler) applyQuota(ctx context.Context, w *status.Writer, box sandb
 	}
 	live, failed := r.readEnforced(ctx, caps)
 	exceeded := box.QuotaWarnings(live)
-	for _, quota := range []*corev1ac.ResourceQuotaApplyConfiguration{box.ExtraQuota(), box.PriorityQuota()} {
+	quotas := []*corev1ac.ResourceQuotaApplyConfiguration{box.ExtraQuota()}
+	if allowed, unlisted, err := r.allowedPriorities(ctx, box); err == nil {
+		quotas, exceeded = append(quotas, box.PriorityQuota(allowed)), append(exceeded, unlisted...)
+	} else {
+		failed = cmp.Or(failed, err)
+	}
+	for _, quota := range quotas {
 		if quota == nil {
 			continue
 		}
@@ -89,7 +95,7 @@ func (r *Reconciler) readEnforced(ctx context.Context, desired *corev1ac.Resourc
 	return quota, nil
 }
 
-// pruneUnused deletes the data ConfigMap and the optional ResourceQuotas if the AppClass no longer sets the
+// pruneUnused deletes the data ConfigMap and the ResourceQuota for extraCaps if the AppClass no longer sets the
 // corresponding fields.
 func (r *Reconciler) pruneUnused(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (errs error) {
 	for _, o := range []struct {
@@ -99,7 +105,6 @@ func (r *Reconciler) pruneUnused(ctx context.Context, w *status.Writer, box sand
 	}{
 		{"ConfigMap", v1alpha1.DataConfigMap, &corev1.ConfigMap{}, box.Data() != nil},
 		{"ResourceQuota", sandbox.ExtraQuotaName, &corev1.ResourceQuota{}, box.ExtraQuota() != nil},
-		{"ResourceQuota", sandbox.PriorityQuotaName, &corev1.ResourceQuota{}, box.PriorityQuota() != nil},
 	} {
 		if o.wanted {
 			continue

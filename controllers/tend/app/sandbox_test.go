@@ -100,9 +100,12 @@ func TestQuotaBeforeAccess(t *testing.T) {
 	g.Expect(provision()).To(MatchError("Progressing: waiting for Kubernetes to enforce ResourceQuota tend-caps"))
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: "tend-owner"}, binding)).To(MatchError(ContainSubstring("not found")))
 
-	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: "tend-caps"}, quota)).To(Succeed())
-	quota.Status.Hard = quota.Spec.Hard
-	g.Expect(c.Update(t.Context(), quota)).To(Succeed())
+	for _, name := range []string{sandbox.QuotaName, sandbox.PriorityQuotaName} {
+		g.Expect(provision()).To(MatchError(HaveSuffix("enforce ResourceQuota " + name)))
+		g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: name}, quota)).To(Succeed())
+		quota.Status.Hard = quota.Spec.Hard
+		g.Expect(c.Update(t.Context(), quota)).To(Succeed())
+	}
 	g.Expect(provision()).To(MatchError(ContainSubstring("ClusterRole tend-sandbox-owner, which is not installed")))
 	g.Expect(c.Create(t.Context(), &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: sandbox.OwnerRole}})).To(Succeed())
 	g.Expect(provision()).To(Succeed())

@@ -70,9 +70,8 @@ func (r *Reconciler) suspendOrResume(ctx context.Context, w *status.Writer, box 
 // enforceWithoutClass removes former owners and carries out a suspension when the sandbox cannot be rendered, for
 // example because its AppClass is missing.
 //
-// To suspend the sandbox, it updates the existing ResourceQuota and AppProject and keeps their other values. Failures
-// of those updates are reported in the Running condition. Every reconcile sets that condition again, so an old failure
-// does not remain in the status.
+// Failures are reported in the Running condition. Every reconcile sets that condition again, so an old failure does not
+// remain in the status.
 func (r *Reconciler) enforceWithoutClass(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
 	if namespace, err := r.readNamespace(ctx, box); namespace == nil {
 		return status.Findings{Err: err}
@@ -87,6 +86,14 @@ func (r *Reconciler) enforceWithoutClass(ctx context.Context, w *status.Writer, 
 		}
 		return found
 	}
+	found.Merge(r.blockNewPods(ctx, w, box))
+	found.Merge(r.suspendOrResume(ctx, w, box))
+	return found
+}
+
+// blockNewPods makes the ResourceQuota of a suspended sandbox reject pods, and its AppProject block syncs. It keeps their
+// other values, so it needs no AppClass.
+func (r *Reconciler) blockNewPods(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
 	quota := &corev1.ResourceQuota{}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: sandbox.QuotaName}, quota)
 	if client.IgnoreNotFound(err) == nil {
@@ -99,7 +106,6 @@ func (r *Reconciler) enforceWithoutClass(ctx context.Context, w *status.Writer, 
 		argo := &v1alpha1.ArgoCD{Namespace: project.GetNamespace(), SourceRepos: specOf[sandbox.ProjectSpec](project).SourceRepos}
 		found.Add(r.apply(ctx, w, box.App, v1alpha1.ConditionRunning, box.Project(argo)))
 	}
-	found.Merge(r.suspendOrResume(ctx, w, box))
 	return found
 }
 
@@ -173,13 +179,14 @@ func (r *Reconciler) deletePods(ctx context.Context, pods []corev1.Pod, isDue fu
 	return errs
 }
 
-// resume restarts the workloads that a suspension stopped, and then removes the suspension from the App's status. It
-// does nothing if no suspension is recorded.
+// resume restarts the workloads that a suspension stopped, and then removes the suspension from the App's status. An App
+// that has not run yet may have been assigned a stopped sandbox, such as that of a deleted App, and restarts it too.
 func (r *Reconciler) resume(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
-	if box.App.Status.Suspension == nil {
+	isSuspended := box.App.Status.Suspension != nil
+	if !isSuspended && meta.IsStatusConditionTrue(box.App.Status.Conditions, v1alpha1.ConditionRunning) {
 		return nil
 	}
-	if err := r.patchWorkloads(ctx, box, (*sandbox.Workload).Start); err != nil {
+	if err := r.patchWorkloads(ctx, box, (*sandbox.Workload).Start); err != nil || !isSuspended {
 		return err
 	}
 	box.App.Status.Suspension = nil

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -36,6 +37,8 @@ import (
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, secrets cache.Cache) error {
 	b := fairqueue.For(mgr, &v1alpha1.App{}, controller.Options{}).
 		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client))
+	// Kubernetes gives every new pod the default PriorityClass, so the quotas must follow a change of it at once.
+	b.Watches(&schedulingv1.PriorityClass{}, handler.EnqueueRequestsFromMapFunc(r.appsOfDefaultPriority))
 	owner := apply.EnqueueOwner("App", true)
 	for _, o := range []client.Object{
 		&corev1.Namespace{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &corev1.ConfigMap{}, &rbacv1.RoleBinding{},
@@ -68,6 +71,14 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 		return c.Watch(source.Kind[client.Object](mgr.GetCache(), o, owner))
 	})
 	return r.watches.EnsureAll(ctx, runKind, sandbox.ProjectKind, ciliumPolicyKind)
+}
+
+// appsOfDefaultPriority returns a reconcile request for every App if the object is a default PriorityClass.
+func (r *Reconciler) appsOfDefaultPriority(ctx context.Context, o client.Object) []reconcile.Request {
+	if class, ok := o.(*schedulingv1.PriorityClass); !ok || !class.GlobalDefault {
+		return nil
+	}
+	return appsWhere(ctx, r.Client, func(*v1alpha1.App) bool { return true })
 }
 
 // appOfNamespace returns a reconcile request for the App whose sandbox contains the object. It returns nil for an
@@ -136,13 +147,17 @@ func enqueueMembers(c client.Reader) handler.EventHandler {
 }
 
 // membersOf returns a reconcile request for each App that refers to the named AppClass.
-func membersOf(ctx context.Context, c client.Reader, class string) (requests []reconcile.Request) {
+func membersOf(ctx context.Context, c client.Reader, class string) []reconcile.Request {
+	return appsWhere(ctx, c, func(app *v1alpha1.App) bool { return app.Spec.ClassRef.Name == class })
+}
+
+func appsWhere(ctx context.Context, c client.Reader, matches func(*v1alpha1.App) bool) (requests []reconcile.Request) {
 	apps := &v1alpha1.AppList{}
 	if err := c.List(ctx, apps, client.UnsafeDisableDeepCopy); err != nil {
-		logf.FromContext(ctx).Error(err, "find the Apps of an AppClass")
+		logf.FromContext(ctx).Error(err, "find the Apps that are affected by a change")
 	}
 	for i := range apps.Items {
-		if apps.Items[i].Spec.ClassRef.Name == class {
+		if matches(&apps.Items[i]) {
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&apps.Items[i])})
 		}
 	}

@@ -147,20 +147,15 @@ func (s Sandbox) ExtraQuota() *corev1ac.ResourceQuotaApplyConfiguration {
 	return corev1ac.ResourceQuota(ExtraQuotaName, s.Name()).WithLabels(s.Labels()).WithSpec(corev1ac.ResourceQuotaSpec().WithHard(hard))
 }
 
-// PriorityQuota returns a ResourceQuota that rejects pods whose PriorityClass is not listed in the AppClass. It returns
-// nil if the AppClass does not restrict PriorityClasses.
-func (s Sandbox) PriorityQuota() *corev1ac.ResourceQuotaApplyConfiguration {
-	allowed := s.Class.Spec.PriorityClasses
-	if allowed == nil {
-		return nil
-	}
+// PriorityQuota returns a ResourceQuota that rejects pods with any PriorityClass other than the allowed ones.
+func (s Sandbox) PriorityQuota(allowed []string) *corev1ac.ResourceQuotaApplyConfiguration {
 	class := func(operator corev1.ScopeSelectorOperator) *corev1ac.ScopedResourceSelectorRequirementApplyConfiguration {
 		return corev1ac.ScopedResourceSelectorRequirement().WithScopeName(corev1.ResourceQuotaScopePriorityClass).WithOperator(operator)
 	}
 	// The Exists expression is needed because NotIn alone would also match pods without a PriorityClass.
 	others := corev1ac.ScopeSelector().WithMatchExpressions(class(corev1.ScopeSelectorOpExists))
-	if len(*allowed) > 0 {
-		others.WithMatchExpressions(class(corev1.ScopeSelectorOpNotIn).WithValues(*allowed...))
+	if len(allowed) > 0 {
+		others.WithMatchExpressions(class(corev1.ScopeSelectorOpNotIn).WithValues(allowed...))
 	}
 	spec := corev1ac.ResourceQuotaSpec().WithHard(corev1.ResourceList{corev1.ResourcePods: {}}).WithScopeSelector(others)
 	return corev1ac.ResourceQuota(PriorityQuotaName, s.Name()).WithLabels(s.Labels()).WithSpec(spec)

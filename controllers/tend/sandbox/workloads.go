@@ -82,6 +82,17 @@ func (w *Workload) Start(o *unstructured.Unstructured) {
 	}
 }
 
+// PriorityClass returns the name of the PriorityClass in an object's pod template. It returns "" for an Application,
+// whose Deployments and CronJobs have the templates.
+func (w *Workload) PriorityClass(o *unstructured.Unstructured) string {
+	path := []string{"spec", "template", "spec", "priorityClassName"}
+	if w.Kind.Kind == "CronJob" {
+		path = append([]string{"spec", "jobTemplate"}, path...)
+	}
+	name, _, _ := unstructured.NestedString(o.Object, path...)
+	return name
+}
+
 func (w *Workload) isStopped(o *unstructured.Unstructured) bool {
 	value, _, err := unstructured.NestedFieldNoCopy(o.Object, "spec", w.Field)
 	return err == nil && value == w.stopped

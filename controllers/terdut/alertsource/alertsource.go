@@ -102,8 +102,8 @@ func (m *member) warnOfWebhookForm() {
 }
 
 // warnOfOlderKey adds a warning to the Synced condition while the integration keeps its temporary name because an older
-// integration uses the name in the spec. This can happen after the server is restored from a backup, which makes a
-// replaced key valid again.
+// integration uses the name in the spec. This can happen after the server is restored from a backup, if the operator
+// cannot prove that it has revoked the older integration.
 func (m *member) warnOfOlderKey() {
 	if recorded := record.Of(m.source); recorded == nil || recorded.Name != m.Provisional() {
 		return
@@ -204,6 +204,7 @@ func (m *member) Store(state remote.State) {
 	}
 	switch retiring := state.Retiring; {
 	case retiring == nil && sourceStatus.Retiring != nil:
+		m.rememberRevoked(sourceStatus.Retiring)
 		sourceStatus.Retiring = sourceStatus.Retiring.Earlier
 	case retiring != nil && !isSame(sourceStatus.Retiring, retiring):
 		sourceStatus.Retiring = &v1alpha1.RetiringIntegration{
@@ -227,8 +228,14 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 	if err != nil {
 		return nil, err
 	}
+	if !fresh && slices.ContainsFunc(integrations, m.isRevoked) {
+		return m.List(ctx, true)
+	}
 	followsDatabase := fresh && !m.at.IsCleanUp()
 	if followsDatabase {
+		if integrations, err = m.revokeAgain(ctx, integrations); err != nil {
+			return nil, err
+		}
 		if secret, err = m.restoreKey(ctx, secret, integrations); err != nil {
 			return nil, err
 		}

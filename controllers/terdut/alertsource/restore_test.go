@@ -19,7 +19,8 @@ func (f *fixture) resync() string {
 }
 
 // restoredBeforeRotation returns a fixture whose server was restored from a backup taken before the last key rotation.
-// It also returns the old key, which the restore has made valid again.
+// The source has no record of the old key, as after a rotation by version 0.11. The function also returns that key, which
+// the restore has made valid again.
 func restoredBeforeRotation(base *terduttest.Fixture) (f *fixture, older string) {
 	f = withSource(base)
 	backup, older := f.Backup(), f.key()
@@ -27,10 +28,28 @@ func restoredBeforeRotation(base *terduttest.Fixture) (f *fixture, older string)
 	f.Expect(f.annotate(v1alpha1.AnnotationRotate, "1")).To(Equal(isReady))
 	f.Expect(f.resync()).To(Equal(isReady))
 	f.Expect(f.works(older)).To(BeFalse())
+	f.source.Status.Revoked = nil
+	f.Must(f.Cluster.Status().Update(f.Context(), f.source))
 	f.Must(f.Remote.Restore(backup))
 	f.TakeEvents()
 	f.Expect(f.resync()).To(Equal(isReady))
 	return f, older
+}
+
+func TestRestoreDoesNotReviveARotatedKey(t *testing.T) {
+	terduttest.Run(t, "after several rotations", func(base *terduttest.Fixture) {
+		f := withSource(base)
+		backup, leaked := f.Backup(), f.key()
+		for _, rotation := range []string{"1", "2", "3"} {
+			f.Sleep(time.Minute)
+			f.Expect(f.annotate(v1alpha1.AnnotationRotate, rotation)).To(Equal(isReady))
+		}
+		f.Must(f.Remote.Restore(backup))
+		f.Expect(f.resync()).To(Equal(isReady))
+		f.Expect(f.works(leaked)).To(BeFalse())
+		f.Expect(f.works(f.key())).To(BeTrue())
+		f.Expect(f.names()).To(ConsistOf("alerts"))
+	})
 }
 
 func TestRestoreFromBeforeTheLastKey(t *testing.T) {

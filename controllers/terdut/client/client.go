@@ -26,6 +26,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -107,8 +108,14 @@ type Server struct {
 
 // For returns the client for a TerdutServer, after waiting until the server's rate limiter allows a request. If the
 // wait would exceed longestWait, For returns an error that requeues the reconcile. It also returns an error if the
-// operator has no API key for the server.
+// operator has no API key for the server, or if the server is changing its database.
 func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Server, error) {
+	if IsChangingDatabase(server) {
+		changing := status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonWaitingForServer,
+			"TerdutServer %s/%s is changing its database, so this resource waits", server.Namespace, server.Name)
+		changing.Outage = true
+		return nil, changing
+	}
 	at, err := c.Unthrottled(ctx, server)
 	switch {
 	case err != nil:
@@ -131,6 +138,14 @@ func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Serv
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+}
+
+// IsChangingDatabase reports whether the pods of a server may use different databases. Their answers must then not be
+// used, because an object that is missing from one database would be replaced in the other. A server that is being
+// deleted no longer updates this condition.
+func IsChangingDatabase(server *v1alpha1.TerdutServer) bool {
+	c := meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionDatabaseReady)
+	return c != nil && c.Reason == v1alpha1.ReasonDatabaseChanging && server.DeletionTimestamp == nil
 }
 
 // Unthrottled returns the client for a TerdutServer without waiting for the rate limiter. It returns nil if the

@@ -182,6 +182,7 @@ type lists struct {
 	capabilities *list[v1alpha1.ServerCapability]
 	users        *list[terdutapi.User]
 	accounts     *list[terdutapi.ServiceAccount]
+	shift        *list[Shift]
 	// sharers counts the reconciles that have called Share and have not finished yet.
 	sharers *atomic.Int32
 
@@ -210,6 +211,7 @@ func newLists(api *terdutapi.Client, resync time.Duration, now func() time.Time)
 		return append([]terdutapi.ServiceAccount{}, accounts...), err
 	}
 	capabilities := func(ctx context.Context) ([]v1alpha1.ServerCapability, error) { return readCapabilities(ctx, api) }
+	shift := func(ctx context.Context) ([]Shift, error) { return readShift(ctx, api) }
 	sharers := &atomic.Int32{}
 	return lists{
 		sharers:      sharers,
@@ -217,6 +219,7 @@ func newLists(api *terdutapi.Client, resync time.Duration, now func() time.Time)
 		capabilities: &list[v1alpha1.ServerCapability]{resync: capabilitiesInterval, now: now, read: capabilities},
 		users:        &list[terdutapi.User]{read: api.ListUsers, resync: resync, now: now},
 		accounts:     &list[terdutapi.ServiceAccount]{read: readAccounts, resync: resync, now: now, sharers: sharers},
+		shift:        &list[Shift]{read: shift, resync: resync, now: now},
 		mu:           &sync.Mutex{},
 		switches:     map[int64]*list[terdutapi.DeadmanSwitch]{},
 		integrations: map[int64]*list[terdutapi.Integration]{},
@@ -249,6 +252,7 @@ func ofTeam[T any](l *lists, all map[int64]*list[T], team int64, read func(conte
 // the list of teams, which Probe refreshes.
 func (l *lists) Invalidate() {
 	l.users.invalidate()
+	l.shift.invalidate()
 	l.accounts.invalidate()
 	l.capabilities.invalidate()
 	l.mu.Lock()

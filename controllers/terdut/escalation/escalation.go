@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/paging"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -67,6 +68,7 @@ func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 			"the team exists on the server")
 		return []metav1.Condition{resolved}, err
 	}
+	paging.WarnOfSilentLevels(ctx, m.w, m.rule, m.at.Server)
 	return []metav1.Condition{
 		status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved,
 			"the team and all users exist on the server"),

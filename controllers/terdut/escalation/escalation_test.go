@@ -19,7 +19,8 @@ func newRule(name string, usernames ...string) *v1alpha1.TerdutEscalationRule {
 		targets = append(targets, v1alpha1.EscalationTarget{Kind: v1alpha1.TargetUser, Username: username})
 	}
 	return &v1alpha1.TerdutEscalationRule{ObjectMeta: terduttest.Meta("tenant", name), Spec: v1alpha1.TerdutEscalationRuleSpec{
-		TeamRef: v1alpha1.LocalRef{Name: "ops"}, Levels: []v1alpha1.EscalationLevel{{Timeout: "5m", Targets: targets}},
+		DeletionPolicy: v1alpha1.DeletionDelete,
+		TeamRef:        v1alpha1.LocalRef{Name: "ops"}, Levels: []v1alpha1.EscalationLevel{{Timeout: "5m", Targets: targets}},
 	}}
 }
 

@@ -17,10 +17,10 @@ import (
 )
 
 // Remove clears the team's escalation policy when the TerdutEscalationRule is deleted. It does nothing if the rule's
-// status records no policy, or if its deletionPolicy is Orphan. It also keeps the policy if no TerdutTeam in the rule's
+// status records no policy, or if its deletionPolicy is not Delete. It also keeps the policy if no TerdutTeam in the rule's
 // namespace manages the team any more, but another TerdutTeam or rule has recorded that team.
 func (m *member) Remove(ctx context.Context) error {
-	if record.Of(m.rule) == nil || m.rule.Spec.DeletionPolicy == v1alpha1.DeletionOrphan {
+	if record.Of(m.rule) == nil || m.rule.Spec.DeletionPolicy != v1alpha1.DeletionDelete {
 		return nil
 	}
 	teams, err := m.ownTeams(ctx, *m.Load().Current)

@@ -93,6 +93,9 @@ func (r *Reconciler[T]) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.R
 	if err := record.Migrate(ctx, w, resource); err != nil {
 		return w.Finish(ctx, err)
 	}
+	if err := record.ResetDefaultedDeletion(ctx, w, resource); err != nil {
+		return w.Finish(ctx, err)
+	}
 	if w.Deleting() {
 		return w.Finish(ctx, r.finalize(ctx, w, resource))
 	}

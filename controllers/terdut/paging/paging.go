@@ -18,6 +18,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -42,6 +43,8 @@ type facts struct {
 	policy *terdutapi.EscalationPolicy
 	// users contains the server's users. They are only read if needsUsers returns true.
 	users []terdutapi.User
+	// shift is today's entry of the schedule. It is only read if the result depends on it.
+	shift terdut.Shift
 }
 
 // condition computes the CannotPage condition of a TerdutTeam. It returns nil if there is no problem to report, which
@@ -66,9 +69,8 @@ func condition(f *facts) *metav1.Condition {
 	case rule == nil:
 		return conditionWithoutRule(f)
 	case f.reach() == nobody:
-		return f.nobodyToPage("has no user with an ntfy topic in its escalation rule",
-			"set an ntfy topic for one of the rule's users on the server, or set spec.fallbackTopic of "+
-				"TerdutEscalationRule "+rule.Name)
+		return f.nobodyToPage("has an escalation rule that reaches nobody ("+f.recipients().whySilent(f.users, f.shift)+")",
+			"correct this on the server, or set spec.fallbackTopic of TerdutEscalationRule "+rule.Name)
 	}
 	return nil
 }
@@ -93,7 +95,8 @@ func conditionWithoutRule(f *facts) *metav1.Condition {
 	case len(f.policy.Levels) == 0:
 		return f.nobodyToPage(cause, advice)
 	case f.reach() == nobody:
-		return f.nobodyToPage(cause+", and its policy on the server has no user with an ntfy topic", advice)
+		return f.nobodyToPage(cause+", and its policy on the server reaches nobody ("+
+			f.recipients().whySilent(f.users, f.shift)+")", advice)
 	case f.ruleIsLeaving:
 		return nil
 	}

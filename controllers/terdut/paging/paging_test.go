@@ -131,14 +131,14 @@ func TestCondition(t *testing.T) {
 		"the server has a fallback":        {[]fact{rule("Ready", "bob"), serverFallback}, "", ""},
 		"the server may have one":          {[]fact{rule("Ready", "bob"), external}, "", ""},
 		"somebody may be on call":          {[]fact{rule("Ready", "oncall")}, "", ""},
-		"nobody on call has a topic":       {[]fact{rule("Ready", "oncall"), noTopics}, cannotPage, "no user with an ntfy topic"},
+		"nobody on call has a topic":       {[]fact{rule("Ready", "oncall"), noTopics}, cannotPage, "none of its users has an ntfy topic"},
 		"a second rule waits":              {[]fact{rule("WaitingForRule", "bob"), rule("Ready", "alice")}, "", ""},
 		"the server refuses the rule":      {[]fact{rule("Invalid", "alice")}, cannotPage, "is not applied"},
 		"the rule is paused at once":       {[]fact{rule("Paused", "alice")}, cannotPage, "is not applied"},
 		"a rule of the team that was lost": {[]fact{rule("Ready", "alice"), createdAgain}, cannotPage, "that is not applied"},
 
 		"a policy that reaches a user":   {[]fact{policy(bob, alice)}, unmanaged, "The server has an escalation policy"},
-		"a policy that reaches nobody":   {[]fact{policy(bob, carol)}, cannotPage, "its policy on the server has no user"},
+		"a policy that reaches nobody":   {[]fact{policy(bob, carol)}, cannotPage, `reaches nobody (user "bob" has no ntfy`},
 		"a policy with only a schedule":  {[]fact{policy(0)}, cannotTell, "only a test alert"},
 		"a policy of an external server": {[]fact{policy(bob), external}, cannotTell, "only a test alert"},
 	} {

@@ -12,6 +12,7 @@ import (
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
 const (
@@ -115,15 +116,24 @@ func isRuleLeaving(ctx context.Context, cache client.Reader, team *v1alpha1.Terd
 	return false, err
 }
 
-// readUsers stores the server's users in f. If the cached list of users contains no one whom the team can page, it
-// requests a fresh list. If there is still no one, it requeues the team after topicRetry.
+// readUsers stores the server's users and today's shift in f. If the cached data contains no one whom the team can page,
+// it requests fresh data. If there is still no one, it requeues the team after topicRetry.
 func readUsers(ctx context.Context, w *status.Writer, f *facts, at *terdut.Server) (err error) {
 	for _, fresh := range []bool{w.Forced(), true} {
-		f.users, err = at.Users(ctx, fresh)
+		f.users, f.shift, err = f.recipients().read(ctx, at, fresh)
 		if err != nil || f.reach() != nobody {
 			return err
 		}
 	}
 	w.RequeueAfter(topicRetry)
 	return nil
+}
+
+// read returns the server's users. It also returns today's shift, unless the named users suffice to reach somebody.
+func (r recipients) read(ctx context.Context, at *terdut.Server, fresh bool) ([]terdutapi.User, terdut.Shift, error) {
+	users, err := at.Users(ctx, fresh)
+	if err != nil || !r.hasOnCall || r.among(users, terdut.Shift{}) == somebody {
+		return users, terdut.Shift{}, err
+	}
+	return users, at.OnCall(ctx, fresh), nil
 }

@@ -1,12 +1,16 @@
 package paging
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -15,14 +19,13 @@ import (
 type reachability int
 
 const (
-	// unknown means that the outcome depends on the on-call schedule, or on server settings that the operator cannot
-	// see.
+	// unknown means that the outcome depends on a schedule or on server settings that the operator cannot see.
 	unknown reachability = iota
 	nobody
 	somebody
 )
 
-// recipients contains the paging targets from all levels of an escalation. A TerdutEscalationRule identifies users by
+// recipients contains the paging targets of one or all levels of an escalation. A TerdutEscalationRule identifies users by
 // username, whereas an escalation policy on the server identifies them by ID.
 type recipients struct {
 	usernames   []string
@@ -32,8 +35,13 @@ type recipients struct {
 }
 
 func recipientsOfRule(rule *v1alpha1.TerdutEscalationRule) recipients {
-	out := recipients{hasFallback: rule.Spec.FallbackTopic != ""}
-	for _, level := range rule.Spec.Levels {
+	out := recipientsOfLevels(rule.Spec.Levels...)
+	out.hasFallback = rule.Spec.FallbackTopic != ""
+	return out
+}
+
+func recipientsOfLevels(levels ...v1alpha1.EscalationLevel) (out recipients) {
+	for _, level := range levels {
 		for _, target := range level.Targets {
 			if target.Kind == v1alpha1.TargetUser {
 				out.usernames = append(out.usernames, target.Username)
@@ -94,26 +102,45 @@ func (f *facts) reach() reachability {
 	case f.hasFallback():
 		return somebody
 	}
-	return f.recipients().among(f.users)
+	return f.recipients().among(f.users, f.shift)
 }
 
-// among determines whether any of the recipients is a user with an ntfy topic. If only the on-call target could match,
-// the result is unknown, because any user with a topic might be on call.
-func (r recipients) among(users []terdutapi.User) reachability {
+// among determines whether any of the recipients is a user with an ntfy topic. If only the on-call target could match
+// and the shift is unknown, so is the result.
+func (r recipients) among(users []terdutapi.User, shift terdut.Shift) reachability {
 	reached := nobody
 	for i := range users {
 		user := &users[i]
 		if user.NtfyTopic == "" {
 			continue
 		}
-		if slices.Contains(r.usernames, user.Username) || slices.Contains(r.userIDs, user.ID) {
+		if r.includes(user, shift) {
 			return somebody
 		}
-		if r.hasOnCall {
+		if r.hasOnCall && !shift.IsKnown {
 			reached = unknown
 		}
 	}
 	return reached
+}
+
+func (r recipients) includes(user *terdutapi.User, shift terdut.Shift) bool {
+	isOnCall := r.hasOnCall && shift.IsKnown && shift.UserID == user.ID
+	return isOnCall || slices.Contains(r.usernames, user.Username) || slices.Contains(r.userIDs, user.ID)
+}
+
+// whySilent explains why none of the recipients can be paged.
+func (r recipients) whySilent(users []terdutapi.User, shift terdut.Shift) string {
+	var causes []string
+	if r.hasOnCall && shift.IsKnown && shift.UserID == 0 {
+		causes = append(causes, "nobody is on call today")
+	}
+	for i := range users {
+		if r.includes(&users[i], shift) {
+			causes = append(causes, fmt.Sprintf("user %q has no ntfy topic", users[i].Username))
+		}
+	}
+	return cmp.Or(status.Shorten(strings.Join(causes, ", ")), "none of its users has an ntfy topic")
 }
 
 // notifySettings returns the ntfy settings in a TerdutServer's spec. It returns nil if the settings that the server

@@ -107,7 +107,7 @@ func TestObserveAndCopyToSource(t *testing.T) {
 	rule("Ready", v1alpha1.ManagedBy)(applied)
 	applied.rules[0].Spec.TeamRef.Name = "ops"
 	f.Create(applied.rules[0])
-	f.Expect(observe()).To(ConsistOf(HaveField("Message", ContainSubstring("no user with an ntfy topic"))))
+	f.Expect(observe()).To(ConsistOf(HaveField("Message", ContainSubstring(`user "terdut-operator" has no ntfy topic`))))
 	f.Must(f.Remote.Admin().SetUserNotify(t.Context(), f.Remote.Users()[0].ID, "topic"))
 	f.Expect(observe()).To(BeEmpty())
 }

@@ -152,6 +152,10 @@ func (r *Recorder) Load() remote.State {
 // an object that is in use again is not deleted. It only changes the resource in memory, so the caller must save the
 // status.
 func (r *Recorder) Store(state remote.State) {
+	// The caller may have reloaded the resource since ResetDefaultedDeletion set this field in memory.
+	if _, checked := deletionFields(r.Resource); checked != nil {
+		*checked = true
+	}
 	remoteStatus, object := r.Resource.RemoteStatus(), state.Current
 	if object == nil {
 		remoteStatus.Remote = nil

@@ -61,6 +61,11 @@ func KeyOwnerOf(secret *corev1.Secret) KeyOwner {
 	if Key(secret) == "" {
 		return KeyOwner{}
 	}
+	return ObjectOf(secret)
+}
+
+// ObjectOf returns the server-side object that a Secret's annotations identify.
+func ObjectOf(secret *corev1.Secret) KeyOwner {
 	id, created := secret.Annotations[v1alpha1.AnnotationObjectID], secret.Annotations[v1alpha1.AnnotationObjectCreatedAt]
 	if id == "" {
 		id, created = legacyKeyOwner(secret)

@@ -20,7 +20,7 @@ func TestDeletedServerRunsUntilItsTeamsAreGone(t *testing.T) {
 	s.Expect(s.find(theDeployment)).NotTo(BeNil())
 
 	s.delete(theTeam)
-	s.Expect(s.remote.Teams()).To(BeEmpty())
+	s.Expect(s.remote.Teams()).To(HaveLen(1), "the team stays in the database")
 	s.Expect(s.find(theServer)).To(BeNil())
 	s.Expect(s.find(theDeployment)).To(BeNil())
 	s.Expect(s.find(theCredentials)).NotTo(BeNil(), "it has the only key of a database that lives on")

@@ -15,7 +15,7 @@ import (
 )
 
 // observe reports the DatabaseReady and Available conditions from the state of the Deployment. running is true if at
-// least one pod is ready and all pods use the current pod template.
+// least one pod is ready and all pods use the same database.
 func (r *Reconciler) observe(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings,
 ) (running bool, err error) {
@@ -44,11 +44,21 @@ func (r *Reconciler) observe(
 		// The TerdutServer stays Ready until the Deployment controller has observed that change.
 		return false, nil
 	}
-	running = d.Status.ReadyReplicas > 0 && pods.RolledOut(d)
-	if running {
+	isChanging := false
+	if !settled || !pods.RolledOut(d) {
+		if isChanging, err = r.isChangingDatabase(ctx, d); err != nil {
+			return false, err
+		}
+	}
+	running = d.Status.ReadyReplicas > 0 && !isChanging
+	switch {
+	case isChanging:
+		// Report this after the problem of the new pod, which is the better reason for the Ready condition.
+		defer found.Add(changingDatabase())
+	case running:
 		found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonConnected,
 			"the pods that use the database are ready"))
-	} else {
+	default:
 		found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified,
 			"the database connection is configured, but no ready pod uses it yet"))
 	}
@@ -60,19 +70,23 @@ func (r *Reconciler) observe(
 	return running, r.observePods(ctx, d, found)
 }
 
-// observePods reports the Available condition for a Deployment that is expected to run at least one pod.
+// observePods reports the Available condition for a Deployment that is expected to run at least one pod. One ready pod
+// is enough to send pages, so the problem of another pod only affects the Ready condition.
 func (r *Reconciler) observePods(ctx context.Context, d *appsv1.Deployment, found *status.Findings) error {
-	switch problem, err := pods.Unavailable(ctx, r.Live, d, v1alpha1.ConditionAvailable); {
+	condition := v1alpha1.ConditionAvailable
+	if d.Status.ReadyReplicas > 0 {
+		message := status.Count(d.Status.ReadyReplicas, "pod is ready", "pods are ready")
+		found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, message))
+		condition = v1alpha1.ConditionReady
+	}
+	switch problem, err := pods.Unavailable(ctx, r.Live, d, condition); {
 	case err != nil:
 		return err
 	case problem != nil:
 		found.Add(problem)
 	// A user scaled the Deployment to zero, and the operator has just reverted that change.
 	case d.Status.ReadyReplicas == 0:
-		found.Add(status.On(pods.Changed(), v1alpha1.ConditionAvailable))
-	default:
-		message := status.Count(d.Status.ReadyReplicas, "pod is ready", "pods are ready")
-		found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, message))
+		found.Add(status.On(pods.Changed(), condition))
 	}
 	return nil
 }

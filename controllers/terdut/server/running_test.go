@@ -70,8 +70,7 @@ func TestServerThatDoesNotAnswerIsNotAvailable(t *testing.T) {
 	s.Expect(s.condition(v1alpha1.ConditionReady)).To(Equal("True Ready"))
 }
 
-// The Deployment uses the Recreate strategy, so a template that refers to a missing Secret would stop the running pod
-// without starting a new one.
+// A pod whose template refers to a missing Secret could not start.
 func TestPodsStayWhileASecretIsUnusable(t *testing.T) {
 	s := newSite(t)
 	s.install(plainDatabase)

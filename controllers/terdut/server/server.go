@@ -7,8 +7,8 @@
 // applies them, observes the pods (observe.go), and calls the server (connect.go).
 //
 // Changes to this package must preserve two invariants:
-//   - The Deployment uses the Recreate strategy, so every change to the pod template interrupts paging. Nothing is
-//     applied while a required Secret or the database cluster is missing.
+//   - A pod keeps running until its replacement is ready. If the two use different databases, no controller calls the
+//     server, because the answers could come from either database.
 //   - The HTTPRoute is not created until the server has an administrator, because anyone who can reach an empty server
 //     can become its administrator.
 package server
@@ -124,7 +124,6 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 // rendered objects, observes the pods, and then connects to the running server.
 func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
 	found.Add(r.watches.EnsureAll(ctx, optionalKindsOf(server)...))
-	found.Add(r.warnOfFailedSync(ctx, w, server))
 	in, err := reader{cached: r.Client, live: r.Live, defaultGateway: r.DefaultGateway}.read(ctx, server)
 	if err == nil {
 		r.warnUnwatched(w, server)
@@ -132,7 +131,7 @@ func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, ser
 	}
 	if err != nil {
 		found.Add(err)
-		if server.Status.OperatorCredentialsSecretRef != nil && !errors.Is(err, apply.ErrNotOwned) {
+		if server.Status.OperatorCredentialsSecretRef != nil && !errors.Is(err, apply.ErrNotOwned) && !r.holdsCalls(ctx, server, found) {
 			// The existing pods keep running even though the spec could not be applied. Connect to them anyway, so that
 			// old API keys of the operator are still revoked on time.
 			r.connect(ctx, w, server, found)

@@ -26,13 +26,10 @@ var zalando = clusterKind{
 // user. The full name is {username}.{cluster}.credentials.postgresql.acid.zalan.do.
 const zalandoSecretSuffix = ".credentials.postgresql.acid.zalan.do"
 
-// syncFailed is the state of a Zalando cluster whose last periodic sync ended with an error.
-const syncFailed = "SyncFailed"
-
 // servingStates lists the states in which a Zalando cluster may be accepting connections. The failed states are
 // included because they do not show whether the database is up. A cluster that has never had a running pod can also be
 // SyncFailed, but the only consequence is that terdut-server starts before its database.
-var servingStates = []string{"Running", "Updating", "UpdateFailed", syncFailed}
+var servingStates = []string{"Running", "Updating", "UpdateFailed", "SyncFailed"}
 
 // zalandoState returns the state of a Zalando postgresql object, or "" if its status has not been set yet.
 func zalandoState(cluster *unstructured.Unstructured) string {

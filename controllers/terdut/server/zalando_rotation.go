@@ -5,8 +5,6 @@
 package server
 
 import (
-	"context"
-	"fmt"
 	"net/url"
 	"path"
 	"regexp"
@@ -15,15 +13,9 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
@@ -100,52 +92,6 @@ func cutUser(dsn string) (user, rest string) {
 		user = unescaped
 	}
 	return user, rest
-}
-
-// warnOfFailedSync adds a warning to the DatabaseReady condition while the server's Zalando cluster is in the
-// SyncFailed state. Zalando updates the password Secret at the start of a sync, and the database role at the end. If
-// the sync fails in between, the pods can be restarted with a password that the database does not accept.
-func (r *Reconciler) warnOfFailedSync(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
-	name := types.NamespacedName{Namespace: server.Namespace, Name: zalandoClusterName(&server.Spec.Database)}
-	if name.Name == "" {
-		return nil
-	}
-	cluster := &unstructured.Unstructured{}
-	cluster.SetGroupVersionKind(zalando.GroupVersionKind)
-	err := r.Live.Get(ctx, name, cluster)
-	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || apply.NotServed(err) {
-		// Ignore these errors. A server that is configured with a DSN does not need the cluster object. If the server
-		// uses postgresClusterRef, reader.read reports the same error.
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("read %s %s: %w", zalando.Kind, name, err)
-	}
-	if zalandoState(cluster) == syncFailed {
-		w.Warn(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonClusterNotReady, warning.Hint(
-			"postgresql %q is %s, so a rotated password may not have been applied to the database. In that case, the "+
-				"server cannot log in after a restart. For details, run kubectl -n %s describe postgresql %[1]s",
-			name.Name, syncFailed, name.Namespace))
-	}
-	return nil
-}
-
-// zalandoClusterName returns the name of the Zalando cluster that the server uses. It takes the name from
-// postgresClusterRef, or derives it from the name of the password Secret. It returns "" if neither identifies a Zalando
-// cluster.
-func zalandoClusterName(spec *v1alpha1.ServerDatabase) string {
-	if spec.PostgresClusterRef != nil {
-		return spec.PostgresClusterRef.Name
-	}
-	if spec.PasswordSecretRef == nil {
-		return ""
-	}
-	userAndCluster, isZalandos := strings.CutSuffix(spec.PasswordSecretRef.Name, zalandoSecretSuffix)
-	if !isZalandos {
-		return ""
-	}
-	// The cluster name follows the last dot, because the user name may itself contain dots.
-	return userAndCluster[strings.LastIndex(userAndCluster, ".")+1:]
 }
 
 // restartsAnyway reports whether applying the spec starts new pods regardless of the database user. That is the case if

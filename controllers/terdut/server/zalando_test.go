@@ -227,32 +227,6 @@ func TestRenamedUserWithoutRestartOnRotation(t *testing.T) {
 	}
 }
 
-func TestZalandoSyncFailed(t *testing.T) {
-	for _, database := range []string{byReference, byDSN("postgres://terdut@pg/terdut")} {
-		s := newSite(t)
-		s.addZalandoCluster("pg", "terdut")
-		s.install(database)
-		before := s.podTemplate()
-		s.report(theCluster, "PostgresClusterStatus: SyncFailed")
-		s.settle()
-		s.Expect(s.condition("Ready")).To(HavePrefix("True"))
-		s.Expect(s.databaseMessage()).To(ContainSubstring(`postgresql "pg" is SyncFailed`))
-		s.Expect(s.podTemplate()).To(Equal(before))
-
-		s.patch("Secret home/"+passwordSecret, "data: {password: bmV3}")
-		s.Expect(s.podTemplate()).NotTo(Equal(before), "the restart is not delayed")
-		s.delete("Secret home/" + passwordSecret)
-		s.Expect(s.condition("DatabaseReady")).To(Equal("False SecretNotFound"))
-		s.Expect(s.databaseMessage()).To(And(ContainSubstring("add the user to spec.users"), ContainSubstring("is SyncFailed")))
-
-		s.create("v1", "Secret home/"+passwordSecret, loginOf("terdut"))
-		s.report(theCluster, "PostgresClusterStatus: Running")
-		s.settle()
-		s.Expect(s.databaseMessage()).NotTo(ContainSubstring("SyncFailed"))
-		s.Expect(strings.Count(strings.Join(s.events, "\n"), "Warning ClusterNotReady")).To(Equal(1))
-	}
-}
-
 // The Zalando cluster does not have to be in the server's namespace, because its Secret may have been copied from
 // another namespace.
 func TestDSNNeedsNoZalandoCluster(t *testing.T) {

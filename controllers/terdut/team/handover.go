@@ -24,9 +24,9 @@ import (
 // adopted its server-side team.
 const handoverRetry = 2 * time.Second
 
-// cleanUp revokes the API key of a deleted TerdutTeam and deletes its team from the server. If another TerdutTeam in
-// the namespace is waiting to take over the team, cleanUp waits for that handover. It then leaves the team on the
-// server, and only revokes the deleted TerdutTeam's own key.
+// cleanUp revokes the API key of a deleted TerdutTeam and then keeps or deletes its team according to its
+// deletionPolicy. If another TerdutTeam in the namespace is waiting to take over the team, cleanUp waits for that
+// handover. It then leaves the team on the server, and only revokes the deleted TerdutTeam's own key.
 func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) error {
 	stopSharing := at.Share()
 	defer stopSharing()
@@ -50,7 +50,7 @@ func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alph
 	}
 	if handedOver {
 		err = r.Keys.RevokeOwn(ctx, team, at.Server)
-	} else {
+	} else if err = k.recordKept(ctx); err == nil {
 		err = r.Keys.Revoke(ctx, w, team, at.Server)
 	}
 	if cause := undeletable(err); cause != nil {

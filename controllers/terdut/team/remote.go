@@ -29,6 +29,8 @@ type kind struct {
 	// created is the ID of the team that this reconcile has created, or 0 if it has created none. The ID is kept
 	// because the new team may be missing from the server's list of teams.
 	created int64
+	// kept is the Secret that records the team as kept, if this reconcile has tried to adopt such a team.
+	kept *corev1.Secret
 }
 
 func newKind(w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) *kind {
@@ -39,7 +41,7 @@ func newKind(w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) *ki
 func (k *kind) Desired() remote.Desired {
 	return remote.Desired{
 		Noun: "team", Name: k.team.Spec.DisplayName, Provisional: k.Provisional(),
-		Keep: k.team.Spec.DeletionPolicy == v1alpha1.DeletionOrphan,
+		Keep: k.team.Spec.DeletionPolicy != v1alpha1.DeletionDelete,
 	}
 }
 
@@ -128,9 +130,9 @@ func (k *kind) Delete(ctx context.Context, o remote.Object) error { return k.at.
 //
 //   - the namespace of the TerdutServer
 //   - the namespaces that the TerdutServer lists in spec.allowedTeams.adopt
-//   - the namespace of a deleted TerdutTeam that is handing the team over
+//   - the namespace of a deleted TerdutTeam that is handing the team over, or that left the team on the server
 //
-// In the first two cases, the adoption waits while any watched namespace is unreadable, because a TerdutTeam there
+// Except during a handover, the adoption waits while any watched namespace is unreadable, because a TerdutTeam there
 // might own the team.
 func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 	server, name := k.at.Object, k.team.Spec.DisplayName
@@ -148,8 +150,8 @@ func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 				"yet because %s",
 			name, k.at.Unreadable.Advice())
 	}
-	if access.MayAdopt(k.team.Namespace, server, name) {
-		return nil
+	if regains, err := k.regains(ctx, o); err != nil || regains || access.MayAdopt(k.team.Namespace, server, name) {
+		return err
 	}
 	k.team.Status.Adoptable = &v1alpha1.AdoptableTeam{ID: o.ID, Name: name}
 	grant := fmt.Sprintf("{namespace: %s, names: [%q]}", k.team.Namespace, name)

@@ -3,8 +3,8 @@
 //
 // Start reading at [Reconciler.Reconcile]. Package remote decides when to create, adopt, rename or delete the team,
 // using the operations in remote.go. [Keys] manages the API key and its Secret. The remaining files cover special
-// cases: handing a team over to another TerdutTeam, a server that omits teams from its list, and a server that cannot
-// delete service accounts.
+// cases: handing a team over to another TerdutTeam, regaining a team that was kept, a server that omits teams from its
+// list, and a server that cannot delete service accounts.
 //
 // Several tenants share a server, so two rules must hold:
 //
@@ -60,6 +60,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := record.Migrate(ctx, w, team); err != nil {
 		return w.Finish(ctx, err)
 	}
+	if err := record.ResetDefaultedDeletion(ctx, w, team); err != nil {
+		return w.Finish(ctx, err)
+	}
 	if w.Deleting() {
 		cleanUp := func(at *access.Target) error { return r.cleanUp(ctx, w, team, at) }
 		return w.Finish(ctx, lifecycle.Finalize(ctx, r.Access, w, team, cleanUp))
@@ -104,6 +107,9 @@ func (r *Reconciler) sync(
 	// Groups that somebody else has set are left alone. Those from a removed spec.oidc are cleared first.
 	team.Status.ManagesGroups = team.Status.ManagesGroups || team.Spec.OIDC != nil
 	if err := k.reconcile(ctx); err != nil {
+		return []metav1.Condition{resolved}, err
+	}
+	if err := k.forgetKept(ctx); err != nil {
 		return []metav1.Condition{resolved}, err
 	}
 	team.Status.ManagesGroups = team.Spec.OIDC != nil

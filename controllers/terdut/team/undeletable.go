@@ -95,7 +95,7 @@ func (k *kind) deleteWithAccount(ctx context.Context, cause *undeletableError) e
 		return status.Waiting(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
 			"the team remains on the server, and its API key is still valid because %v. Ask the server's "+
 				"administrator to remove that account, or set the annotation %s=true on this TerdutTeam to finish "+
-				"the deletion without revoking the key",
+				"the deletion without revoking the key. To delete the team instead, set spec.deletionPolicy to Delete",
 			cause, v1alpha1.AnnotationForceOrphan).Because(cause)
 	}
 	left, err := ownAccounts(ctx, k.team, k.at.Server)

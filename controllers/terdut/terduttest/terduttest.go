@@ -184,11 +184,12 @@ func (f *Fixture) Read(o client.Object) bool {
 	return err == nil
 }
 
-// NewTeam returns a TerdutTeam that refers to the fixture's TerdutServer. It does not create the TerdutTeam in the
-// cluster.
+// NewTeam returns a TerdutTeam that refers to the fixture's TerdutServer, with the deletionPolicy Delete. It does not
+// create the TerdutTeam in the cluster.
 func NewTeam(namespace, name string) *v1alpha1.TerdutTeam {
 	ref := v1alpha1.ServerRef{Namespace: "home", Name: "pager"}
-	return &v1alpha1.TerdutTeam{ObjectMeta: Meta(namespace, name), Spec: v1alpha1.TerdutTeamSpec{ServerRef: ref, DisplayName: name}}
+	spec := v1alpha1.TerdutTeamSpec{ServerRef: ref, DisplayName: name, DeletionPolicy: v1alpha1.DeletionDelete}
+	return &v1alpha1.TerdutTeam{ObjectMeta: Meta(namespace, name), Spec: spec}
 }
 
 // Team creates a team on the in-memory server. It also creates and returns a TerdutTeam in the "tenant" namespace whose

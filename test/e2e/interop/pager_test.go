@@ -66,6 +66,30 @@ var _ = Describe("The on-call guides", Label(pager), Ordered, func() {
 		Eventually(ctx, pagesOfAlice).WithTimeout(pageTimeout).
 			Should(ConsistOf("[critical] QueueFull", "[critical] AfterRotation", "[critical] watchdog"))
 	})
+
+	It("page while the server's new image cannot be pulled", func(ctx SpecContext) {
+		const server = "terdutserver/terdut -n oncall"
+		tag := cluster.Kubectl(ctx, "get -o jsonpath={.spec.image.tag} "+server)
+		cluster.Kubectl(ctx, `patch --type=merge -p {"spec":{"image":{"tag":"mistyped"}}} `+server)
+		cluster.Kubectl(ctx, `wait --for=jsonpath={.status.conditions[?(@.type=="Ready")].reason}=ImagePullFailed --timeout=2m `+server)
+		fire(ctx, "DuringRollout", "namespace=payments", "severity=critical")
+		Eventually(ctx, pagesOfAlice).WithTimeout(pageTimeout).Should(ContainElement("[critical] DuringRollout"))
+		cluster.Kubectl(ctx, "wait --for=condition=Available --timeout=0 "+server)
+		cluster.Kubectl(ctx, `patch --type=merge -p {"spec":{"image":{"tag":"`+tag+`"}}} `+server)
+		cluster.Kubectl(ctx, "wait terdut --all -A --for=condition=Ready --timeout=2m")
+	})
+
+	It("page after a prune of the team has been undone", func(ctx SpecContext) {
+		const teamID = "get terdutteam payments -n payments -o jsonpath={.status.teamID}"
+		before := cluster.Kubectl(ctx, teamID)
+		saved := cluster.Kubectl(ctx, "apply view-last-applied terdutteams,terdutescalationrules --all -n payments -o json")
+		cluster.Kubectl(ctx, "delete terdutteams,terdutescalationrules --all -n payments --timeout=1m")
+		cluster.Apply(ctx, "payments", saved)
+		cluster.Kubectl(ctx, "wait terdut --all -A --for=condition=Ready --timeout=2m")
+		Expect(cluster.Kubectl(ctx, teamID)).To(Equal(before))
+		fire(ctx, "AfterPrune", "namespace=payments", "severity=critical")
+		Eventually(ctx, pagesOfAlice).WithTimeout(pageTimeout).Should(ContainElement("[critical] AfterPrune"))
+	})
 })
 
 func ntfyImage() node.Image {

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os/exec"
 	"os"
 	"path/filepath"
 	"slices"
@@ -36,7 +37,7 @@ const platform = "platform"
 
 var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueOnFailure, func() {
 	feeds := application{"payments", "feeds"}
-	topic := rand.Text()
+	password := rand.Text()
 	var reader *pageReader
 	var portForwards page.Step
 
@@ -44,7 +45,8 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 		slack := cluster.StartWebhook()
 		reader = newPageReader(ctx, "docs/start/production.md", "payments",
 			"REGISTRY=git.ryuvia.com/niklas", "S3_KEY_ID=test", "S3_KEY=only-for-this-test", "RESTIC_PASSWORD=only-for-these-volumes",
-			"SLACK_URL="+slack.URL)
+			"SLACK_URL="+slack.URL, "ONCALL_KEY_ID=test", "ONCALL_KEY=only-for-this-test", "NTFY_TOKEN=tk_"+strings.Repeat("a", 29),
+			"ALICE_HASH="+ntfyHash(ctx, password), "SERVER_HASH="+ntfyHash(ctx, rand.Text()))
 		// The last code block has port-forwards that never exit, so it is removed from the reader's steps and run
 		// separately.
 		last := len(reader.steps) - 1
@@ -65,13 +67,15 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 		server := serverClient(ctx, "oncall")
 		users, err := server.ListUsers(ctx)
 		Expect(users, err).To(ContainElement(HaveField("Username", "alice"), &users))
-		Expect(server.SetUserNotify(ctx, users[0].ID, topic)).To(Succeed())
+		Expect(server.SetUserNotify(ctx, users[0].ID, "alice")).To(Succeed())
 		reader.followUntil(ctx, "feeds --wait")
 	})
 
 	It("backs up the database", func(ctx SpecContext) {
 		archive := awaitBackup(ctx, feeds)
 		Expect(listArchives(ctx, "payments-backups")).To(ConsistOf(archive))
+		cluster.Kubectl(ctx, "wait backups.postgresql.cnpg.io --all -n oncall --for=jsonpath={.status.phase}=completed --timeout=3m")
+		Expect(listArchives(ctx, "oncall-backups")).To(ConsistOf("terdut-db"))
 	})
 
 	It("answers over TLS", func(ctx SpecContext) {
@@ -123,6 +127,24 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 
 	It("leaves doctor nothing to find", func(ctx SpecContext) { reader.followUntil(ctx, "doctor") })
 
+	It("keeps all keys through a detour to an empty database", func(ctx SpecContext) {
+		keys := func() string {
+			return cluster.Kubectl(ctx, "get secret terdut-operator-credentials -n oncall -o jsonpath={.data.key}") + " " +
+				cluster.Kubectl(ctx, "get secrets -n payments -l app.kubernetes.io/managed-by=terdut-operator -o jsonpath={..data.key}")
+		}
+		useDatabase := func(name string) {
+			cluster.Kubectl(ctx, `patch terdutserver terdut -n oncall --type=merge -p {"spec":{"database":{"cnpgClusterRef":{"database":`+name+`}}}}`)
+		}
+		before := keys()
+		cluster.Kubectl(ctx, "exec terdut-db-1 -n oncall -c postgres -- createdb --owner=app empty")
+		useDatabase(`"empty"`)
+		Eventually(ctx, func() []string { return strings.Fields(keys()) }).WithTimeout(3 * time.Minute).
+			ShouldNot(ContainElement(BeElementOf(strings.Fields(before))))
+		useDatabase("null")
+		Eventually(ctx, keys).WithTimeout(3 * time.Minute).Should(Equal(before))
+		cluster.Kubectl(ctx, "wait terdut --all -A --for=condition=Ready --timeout=2m")
+	})
+
 	It("pages the team with a test alert, which resolves by itself", func(ctx SpecContext) {
 		member := reader.shells[page.Member]
 		member.fail(ctx, 1, "kubectl auth can-i patch prometheusrules")
@@ -130,7 +152,9 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 		reader.followUntil(ctx, "test-alert")
 		Expect(reader.steps).To(BeEmpty(), "the page has further commands")
 
-		Expect(browse(ctx, "https://ntfy.example.com/"+topic+"/raw?poll=1")).To(MatchRegexp(`^\[critical\] TestAlert-feeds-\d{6}\n$`))
+		const topic = "ntfy.example.com/alice/raw?poll=1"
+		Expect(browse(ctx, "https://alice:"+password+"@"+topic)).To(MatchRegexp(`^\[critical\] TestAlert-feeds-\d{6}\n$`))
+		Expect(browse(ctx, "https://"+topic)).Error().To(MatchError(ContainSubstring("403")))
 		team := &v1alpha1.TerdutTeam{}
 		Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: "payments", Name: "payments"}, team)).To(Succeed())
 		theTest := ConsistOf(And(HaveField("Title", HavePrefix("TestAlert-feeds-")), HaveField("TeamID", HaveValue(Equal(team.Status.TeamID)))))
@@ -144,6 +168,15 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 		cluster.Progressf("the incident is resolved at %s", time.Now().UTC().Format(time.TimeOnly))
 	})
 })
+
+// ntfyHash returns the output of `ntfy user hash` for a password.
+func ntfyHash(ctx context.Context, password string) string {
+	command := exec.CommandContext(ctx, cluster.Program("ntfy"), "user", "hash")
+	command.Stdin = strings.NewReader(password + "\n" + password + "\n")
+	hash, err := command.Output()
+	Expect(err).NotTo(HaveOccurred())
+	return strings.TrimSpace(string(hash))
+}
 
 // installPlatformNeighbours replaces the guide's code blocks that need internet access. It installs the third-party
 // controllers and loads the images that the guide would pull from registries.

@@ -2,6 +2,7 @@ package refserver
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -66,7 +67,14 @@ func (s *Server) notify(topic, message string) error {
 		return errors.New("there is no ntfy server, or the user has no topic")
 	}
 	ntfy := http.Client{Timeout: 5 * time.Second, Transport: s.options.NtfyTransport}
-	resp, err := ntfy.Post(s.options.NtfyURL+"/"+topic, "text/plain", strings.NewReader(message))
+	request, err := http.NewRequestWithContext(context.Background(), http.MethodPost, s.options.NtfyURL+"/"+topic, strings.NewReader(message))
+	if err != nil {
+		return err
+	}
+	if s.options.NtfyToken != "" {
+		request.Header.Set("Authorization", "Bearer "+s.options.NtfyToken)
+	}
+	resp, err := ntfy.Do(request)
 	if err != nil {
 		return err
 	}

@@ -38,6 +38,8 @@ type Options struct {
 	Database string
 	// NtfyURL is the URL of the ntfy server through which pages are sent.
 	NtfyURL string
+	// NtfyToken is the access token for that server. It may be empty.
+	NtfyToken string
 	// NtfyTransport is an optional HTTP transport for requests to the ntfy server, so that a test can intercept them.
 	NtfyTransport http.RoundTripper
 	// FallbackTopic is the ntfy topic that is paged in place of a user who has no topic. A fallback topic in the team's

@@ -56,7 +56,7 @@ type TeamResources struct {
 }
 
 // NewTeamResources returns a TerdutTeam for the given server, together with an escalation rule, a dead man's switch and an alert
-// source. It does not create them.
+// source. It does not create them. Deleting them deletes their objects on the server.
 func NewTeamResources(server *v1alpha1.TerdutServer, namespace, name, displayName string) *TeamResources {
 	about, of := metav1.ObjectMeta{Namespace: namespace, Name: name}, v1alpha1.LocalRef{Name: name}
 	f := &TeamResources{
@@ -65,6 +65,7 @@ func NewTeamResources(server *v1alpha1.TerdutServer, namespace, name, displayNam
 	}
 	f.Team.Spec.ServerRef, f.Team.Spec.DisplayName = v1alpha1.ServerRef{Namespace: server.Namespace, Name: server.Name}, displayName
 	f.Rule.Spec.TeamRef, f.Rule.Spec.RepeatCount, f.Rule.Spec.Levels = of, 2, []v1alpha1.EscalationLevel{Level("5m")}
+	f.Team.Spec.DeletionPolicy, f.Rule.Spec.DeletionPolicy = v1alpha1.DeletionDelete, v1alpha1.DeletionDelete
 	f.Switch.Spec = v1alpha1.TerdutDeadmanSwitchSpec{
 		TeamRef: of, Name: "watchdog", Matcher: "alertname=Watchdog", Timeout: "15m", Severity: "critical",
 	}

@@ -135,6 +135,7 @@ func (u upgrade) everythingCanBeDeleted() {
 	outlivesApplication := u.applicationSecrets()
 	data := u.current().Cluster.retainedData()
 	u.deleteAll("App", "Application")
+	teams := u.remaining("Teams", "Policies")
 	u.deleteAll("TerdutEscalationRule", "TerdutDeadmanSwitch", "TerdutAlertSource")
 	var forgotten []string
 	if u.name == "0.1-0.2" {
@@ -142,9 +143,9 @@ func (u upgrade) everythingCanBeDeleted() {
 		// could start, and version 0.2 lost the other.
 		forgotten = []string{"scoped/Integrations/1", "external/Integrations/1"}
 	}
-	u.Expect(u.remaining("Policies", "Switches", "Integrations")).To(ConsistOf(forgotten))
+	u.Expect(u.remaining("Switches", "Integrations")).To(ConsistOf(forgotten))
 	u.deleteAll("TerdutTeam")
-	u.Expect(u.remaining("Teams", "Integrations")).To(BeEmpty())
+	u.Expect(u.remaining("Teams", "Policies")).To(ConsistOf(teams), "no manifest says Delete")
 	u.deleteAll("TerdutServer")
 	u.Expect(u.servers["external"].LiveKeys()).To(ConsistOf(HaveField("Name", "bootstrap")), "only its administrator has a key")
 
@@ -166,13 +167,14 @@ func (u upgrade) everythingCanBeDeleted() {
 	u.areKept(data)
 }
 
-// outlivesServer reports whether a Secret is retained when its TerdutServer is deleted. Such Secrets hold credentials
-// that are needed to use the server's database again.
+// outlivesServer reports whether a Secret is retained when its TerdutServer is deleted. Such Secrets are needed
+// to use the server's database and its teams again.
 func outlivesServer(name string) bool {
 	if name == v1alpha1.CredentialsSecretName("external") {
 		return false
 	}
-	return strings.HasSuffix(name, v1alpha1.CredentialsSecretName("")) || strings.HasSuffix(name, v1alpha1.FirstUserSecretName(""))
+	return strings.Contains(name, "-kept-team-") ||
+		strings.HasSuffix(name, v1alpha1.CredentialsSecretName("")) || strings.HasSuffix(name, v1alpha1.FirstUserSecretName(""))
 }
 
 // deleteAll deletes all objects of the given kinds, and waits until they are gone.

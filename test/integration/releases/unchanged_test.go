@@ -30,7 +30,8 @@ const leaving = "leaving"
 // on the team ID, because version 0.2 names a team's service account after that ID.
 func (u upgrade) isLeaving(row string) bool {
 	team := u.stored.Cluster["/registry/"+v1alpha1.Domain+"/terdutteams/payments/"+leaving]
-	return strings.Contains(row, leaving) || strings.Contains(row, fmt.Sprint("terdut-team-", field(team, "status", "teamID")))
+	isAccount := strings.Contains(row, fmt.Sprint("terdut-team-", field(team, "status", "teamID")))
+	return isAccount || (strings.Contains(row, leaving) && strings.Contains(row, "-terdut-"))
 }
 
 // lost returns the paths of the fields that were changed or removed. Fields that were added to a map are ignored.

@@ -73,9 +73,10 @@ func TestExtraCaps(t *testing.T) {
 	w.Change(w.app, func() { w.app.Spec.Suspended = false })
 
 	change(`{"extraCaps":null,"priorityClasses":null}`)
-	for _, o := range append(extra, urgent) {
+	for _, o := range extra {
 		w.Eventually(admit).WithArguments(o).Should(Succeed(), o.GetName())
 	}
+	w.Expect(admit(urgent)).To(refusedBy("tend-priority-classes"))
 	w.Ready(w.app)
 }
 

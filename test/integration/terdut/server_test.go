@@ -290,7 +290,8 @@ func TestPostgresCluster(t *testing.T) {
 	const connected = "True Connected: the pods that use the database are ready"
 	// The database is still serving in this state.
 	state("SyncFailed")
-	x.AwaitCondition(x.Server, "DatabaseReady", connected+`; warning: postgresql "pg" is SyncFailed`)
+	x.Annotate(x.Server, v1alpha1.AnnotationReconcile, "failed-sync")
+	x.Eventually(func() (string, error) { err := x.Read(x.Server); return x.Server.Status.Reconciled, err }).Should(Equal("failed-sync"))
 	x.Ready(x.Server)
 	x.Expect(x.Read(deployment)).To(Succeed())
 	x.Expect(deployment.Generation).To(Equal(generation), "nothing has restarted the pod")
@@ -302,7 +303,6 @@ func TestPostgresCluster(t *testing.T) {
 		}
 	})
 	x.Ready(x.Server)
-	x.AwaitCondition(x.Server, "DatabaseReady", connected+`; warning: postgresql "pg" is SyncFailed`)
 	state("Running")
 	x.Eventually(func() string { return x.Condition(x.Server, "DatabaseReady") }).Should(Equal(connected))
 	x.Change(secret, func() {

@@ -83,7 +83,8 @@ metadata: {name: %[2]s, namespace: %[1]s}
 spec:
   displayName: %[3]s
   serverRef: {name: terdut, namespace: platform}
-  oidc: {memberGroup: %[2]s, ownerGroup: leads}`
+  oidc: {memberGroup: %[2]s, ownerGroup: leads}
+  deletionPolicy: Delete`
 
 	ruleYAML = `
 apiVersion: terdut.ryuvia.com/v1alpha1
@@ -92,6 +93,7 @@ metadata: {name: %[2]s, namespace: %[1]s}
 spec:
   teamRef: {name: payments}
   repeatCount: 2
+  deletionPolicy: Delete
   levels:
   - timeout: %[3]s
     targets: [{kind: oncall}, {kind: user, username: terdut-operator}]`

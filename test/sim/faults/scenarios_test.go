@@ -31,6 +31,7 @@ func allScenarios() []scenario {
 		dataLossScenarios(), sandboxScenarios(), namespaceCopyScenarios(), dataChangeScenarios(),
 		backupRequestScenarios(), failoverScenarios(), fullDiskScenarios(), lastWALScenarios(), cutoverScenarios(),
 		incidentScenarios(), drillScenarios(), providerScenarios(), secretScenarios(), mountScenarios(),
+		prunedTeamScenarios(), silentLevelScenarios(), serverRolloutScenarios(), prunedSandboxScenarios(),
 		heldReleaseScenarios(), nameConflictScenarios(), adoptionScenarios(),
 	)
 }

@@ -219,11 +219,12 @@ func TestTeamCountsWhoCanBeReached(t *testing.T) {
 		},
 		"only the schedule is left": {
 			setTopic("bob"),
+			assignShifts("bob"),
 			setTargets(alice, onCall), expectCannotPageSoon(""),
-			deleteUser("alice"), expectCannotPageSoon("Unknown UnmanagedPolicy"),
+			deleteUser("alice"), expectCannotPageSoon("False UnmanagedPolicy"),
 		},
 		"no topic": {
-			setTopic("bob"), expectCannotPageSoon(""),
+			setTopic("bob"), assignShifts("bob"), expectCannotPageSoon(""),
 			setTargets(alice), expectCannotPageSoon(nobodyToPage), expectReady(serverAndTenant...),
 			countObjectWrites(runFor(resync), map[string]int{tenantTeam: 0}),
 			setTopic("alice"), expectCannotPageSoon(""),

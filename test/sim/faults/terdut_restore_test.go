@@ -71,13 +71,15 @@ func restoreScenarios() []scenario {
 			allowOrphans: true,
 		},
 		{
-			name:         "server-before-the-webhook-key",
-			allowOrphans: true,
+			name: "server-before-the-webhook-key",
 			before: serverOnly.and(
 				applyTeamWithChildren("platform"), patch(platformSource, "spec: {rotationGrace: 0s}"),
-				together(backUpServer(), annotate(platformSource, v1alpha1.AnnotationRotate, "1")),
+				saveKey(platformWebhookSecret), together(backUpServer(), annotate(platformSource, v1alpha1.AnnotationRotate, "1")),
 			),
-			steps: steps{restoreServer(), expectReady(platformResources...)},
+			steps: steps{
+				restoreServer(), expectReady(platformResources...), expectSavedKeyValid(false),
+				expectChildrenInTeam("Payments"),
+			},
 		},
 		{
 			name: "server-before-the-rotation",

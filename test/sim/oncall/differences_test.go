@@ -121,6 +121,7 @@ func TestDifferences(t *testing.T) {
 				s.Expect(s.sendAlert(s.publishedURL())).To(ConsistOf("alice"))
 			}
 			if rejected == nil {
+				s.edit([]string{opsTeam, "deletionPolicy: Delete"})
 				s.deleteResources(teamCauses(""))
 				s.Expect(s.server.Teams()).To(BeEmpty())
 			}

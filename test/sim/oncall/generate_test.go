@@ -150,11 +150,11 @@ func (g generator) rotate() search.History {
 	))
 }
 
-// recreate deletes a resource, sometimes orphaning its object on the server, and usually creates the resource again.
+// recreate deletes a resource, sometimes after changing its deletionPolicy, and usually creates the resource again.
 func (g generator) recreate() (h search.History) {
 	object := pick(g, "team", g.memberKind(), g.memberKind()) + "/" + g.name()
-	if g.IntN(3) == 0 {
-		h = append(h, newStep("edit", object, "deletionPolicy: Orphan"))
+	if g.IntN(3) > 0 {
+		h = append(h, newStep("edit", object, "deletionPolicy: "+pick(g, "Orphan", "Delete")))
 	}
 	h = append(h, newStep("delete", object))
 	if g.IntN(4) > 0 {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -89,10 +90,14 @@ type ledger struct {
 	// reconciling is the UID of the resource that is being reconciled. It is saved in advance, because the reconcile
 	// may delete the resource.
 	reconciling types.UID
+	// saysDelete is true if that resource is a deleted TerdutTeam whose deletionPolicy is Delete.
+	saysDelete bool
+	// kept contains the teams of deleted TerdutTeams, which their namespace may adopt again.
+	kept map[objectID]bool
 }
 
 func newLedger(r *run) *ledger {
-	return &ledger{run: r, permissions: map[permission]bool{}, readAt: map[world.ID]int64{}}
+	return &ledger{run: r, permissions: map[permission]bool{}, readAt: map[world.ID]int64{}, kept: map[objectID]bool{}}
 }
 
 // recordAdoptions grants a resource permission to modify the objects that its spec tells it to adopt. It is called
@@ -103,6 +108,8 @@ func (l *ledger) recordAdoptions(id world.ID) {
 		return
 	}
 	l.reconciling = resource.GetUID()
+	isDeletedTeam := id.Kind == teamKind && resource.GetDeletionTimestamp() != nil
+	l.saysDelete = isDeletedTeam && view[v1alpha1.TerdutTeam](l.run, id.Kind, id.Name).Spec.DeletionPolicy == v1alpha1.DeletionDelete
 	if l.readAt[id] == l.run.changes || id.Kind == serverKind {
 		return
 	}
@@ -110,6 +117,9 @@ func (l *ledger) recordAdoptions(id world.ID) {
 	for object, state := range l.run.inventory() {
 		if l.specAdopts(id, object, state) {
 			l.permissions[permission{resource.GetUID(), object}] = true
+		}
+		if isDeletedTeam && !l.saysDelete && l.permissions[permission{resource.GetUID(), object}] {
+			l.kept[object] = true
 		}
 	}
 }
@@ -137,13 +147,14 @@ func (l *ledger) specAdopts(id world.ID, object objectID, state objectState) boo
 }
 
 // mayAdopt reports whether a TerdutTeam may adopt an existing team on the server. Either the TerdutServer must allow
-// adoption in spec.allowedTeams, or the TerdutTeam that currently owns the team must be terminating.
+// adoption in spec.allowedTeams, or the TerdutTeam that owned the team must be terminating or have left it behind.
 func (l *ledger) mayAdopt(team objectID) bool {
 	server := world.View[v1alpha1.TerdutServer](l.run.world, idOf("server/terdut"))
 	handsOver := func(other *v1alpha1.TerdutTeam) bool {
 		return other.DeletionTimestamp != nil && l.permissions[permission{other.UID, team}]
 	}
-	return len(server.Spec.AllowedTeams.Adopt) > 0 || slices.ContainsFunc(list[v1alpha1.TerdutTeam](l.run, teamKind), handsOver)
+	return len(server.Spec.AllowedTeams.Adopt) > 0 || l.kept[team] ||
+		slices.ContainsFunc(list[v1alpha1.TerdutTeam](l.run, teamKind), handsOver)
 }
 
 // ownsTeam reports whether the referenced TerdutTeam has permission to modify the given team on the server.
@@ -191,6 +202,9 @@ func (l *ledger) checkWrite(writer world.ID, req *http.Request, before map[objec
 			l.run.violate("2 changes a foreign "+object.kind, "%s changes %s %q (ID %d)", writer, object.kind, previous.name, object.id)
 		case !l.permissions[permission{l.reconciling, object}]:
 			l.run.violate("2 deletes a foreign "+object.kind, "%s deletes %s %q (ID %d)", writer, object.kind, previous.name, object.id)
+		// A team that still has its temporary name is empty, and was created by the operator a moment ago.
+		case object.kind == "team" && !exists && !l.saysDelete && !strings.HasPrefix(previous.name, "new-"):
+			l.run.violate("2 deletes a team without an explicit Delete", "%s deletes team %q (ID %d)", writer, previous.name, object.id)
 		case object.kind == "policy":
 			l.checkPolicyIsFree(writer, previous)
 		}

@@ -104,6 +104,7 @@ func (s *scenario) createResources(deletesTeam bool, sourceFields ...string) {
 	s.create([]string{opsTeam, "oidc: {memberGroup: staff, ownerGroup: leads}"})
 	s.advance(5 * time.Second)
 	if deletesTeam {
+		s.edit([]string{opsTeam, "deletionPolicy: Delete"})
 		s.delete([]string{opsTeam})
 	}
 	sleep(afterResync)

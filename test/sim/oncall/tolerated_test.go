@@ -54,6 +54,7 @@ func (s *scenario) installWithIrrevocableKey() (key string, account int64) {
 func TestKeyThatCannotBeRevoked(t *testing.T) {
 	runScenario(t, "goes with its team", func(s *scenario) {
 		key, _ := s.installWithIrrevocableKey()
+		s.edit([]string{opsTeam, "deletionPolicy: Delete"})
 		s.deleteResources(causes{opsTeam: ""})
 		s.Expect(s.server.KeyID(key)).To(BeZero())
 	})

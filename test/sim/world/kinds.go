@@ -33,6 +33,7 @@ var served = []group{
 	{"apps/v1", "ControllerRevision", false},
 	{"rbac.authorization.k8s.io/v1", "RoleBinding", false},
 	{"rbac.authorization.k8s.io/v1", "ClusterRole", true},
+	{"scheduling.k8s.io/v1", "PriorityClass", true},
 	{"apiextensions.k8s.io/v1", "CustomResourceDefinition", true},
 	{"acid.zalan.do/v1", "postgresql", false},
 	{"argoproj.io/v1alpha1", "AppProject Application", false},

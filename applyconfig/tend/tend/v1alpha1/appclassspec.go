@@ -20,8 +20,8 @@ type AppClassSpecApplyConfiguration struct {
 	// {count/deployments.apps: 20, limits.ephemeral-storage: 10Gi, requests.nvidia.com/gpu: 1}.
 	ExtraCaps map[string]tendv1alpha1.Limit `json:"extraCaps,omitempty"`
 	// priorityClasses lists the PriorityClasses that pods in a sandbox may use, such as low-priority. An empty list
-	// allows none. If the cluster has a default PriorityClass, include it in the list. If the field is not set, all
-	// classes are allowed.
+	// allows none. If the cluster has a default PriorityClass, include it in the list. If the field is not set, only
+	// the default class is allowed, and a sandbox keeps any other class for as long as its workloads use it.
 	PriorityClasses *[]string `json:"priorityClasses,omitempty"`
 	// quotaOn determines what the CPU and memory caps apply to. Limits applies them to both limits and requests, and
 	// Requests applies them to requests only. With Limits, a container that requests more than 500m CPU or 512Mi memory

@@ -35,8 +35,9 @@ type AppSpecApplyConfiguration struct {
 	// promotion requests a pull request that adds the sandbox's service to the production repository. It requires
 	// owner, expiry, purpose and dataScopes.
 	Promotion *PromotionRequestApplyConfiguration `json:"promotion,omitempty"`
-	// deletionPolicy determines what happens to the sandbox's namespace when the App is deleted. Retain keeps the
-	// namespace, and Delete removes it with all its data. Defaults to Retain.
+	// deletionPolicy determines what happens to the sandbox's namespace when the App is deleted. Retain stops its
+	// workloads and removes the owner's access, but keeps the namespace and its data. Delete removes the namespace with
+	// all its data. Defaults to Retain.
 	DeletionPolicy *string `json:"deletionPolicy,omitempty"`
 }
 

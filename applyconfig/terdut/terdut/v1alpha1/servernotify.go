@@ -17,7 +17,8 @@ type ServerNotifyApplyConfiguration struct {
 	// ntfyURL is the base URL of the ntfy server that delivers pages. Without it, a server that the operator deploys
 	// cannot page anyone, unless you configure ntfy through extraEnv or args.
 	NtfyURL *string `json:"ntfyURL,omitempty"`
-	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached, such as oncall-fallback.
+	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached. Choose a long, random name of your
+	// own, such as pages-7fq2xk9vd4mw, because anyone who can guess it may be able to read the pages.
 	FallbackTopic *string `json:"fallbackTopic,omitempty"`
 	// repeatEvery is the interval between repeated pages for an open incident. If it is not set, the server's own
 	// default applies.

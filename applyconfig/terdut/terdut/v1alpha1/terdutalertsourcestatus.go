@@ -21,6 +21,9 @@ type TerdutAlertSourceStatusApplyConfiguration struct {
 	// retiring describes the previous integration, whose key is still valid after a rotation. It is an object with the
 	// fields id, createdAt and deleteAfter. It has no schema, because operator version 0.1 stored a list in this field.
 	Retiring *RetiringIntegrationApplyConfiguration `json:"retiring,omitempty"`
+	// revoked lists the last integrations that key rotations have replaced. The operator deletes them again if a restored
+	// database brings them back.
+	Revoked []RevokedIntegrationApplyConfiguration `json:"revoked,omitempty"`
 	// testAlert shows how the server handled the last test alert of the Application that owns this alert source.
 	TestAlert *TestAlertStatusApplyConfiguration `json:"testAlert,omitempty"`
 }
@@ -126,6 +129,19 @@ func (b *TerdutAlertSourceStatusApplyConfiguration) WithRotated(value string) *T
 // If called multiple times, the Retiring field is set to the value of the last call.
 func (b *TerdutAlertSourceStatusApplyConfiguration) WithRetiring(value *RetiringIntegrationApplyConfiguration) *TerdutAlertSourceStatusApplyConfiguration {
 	b.Retiring = value
+	return b
+}
+
+// WithRevoked adds the given value to the Revoked field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Revoked field.
+func (b *TerdutAlertSourceStatusApplyConfiguration) WithRevoked(values ...*RevokedIntegrationApplyConfiguration) *TerdutAlertSourceStatusApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithRevoked")
+		}
+		b.Revoked = append(b.Revoked, *values[i])
+	}
 	return b
 }
 

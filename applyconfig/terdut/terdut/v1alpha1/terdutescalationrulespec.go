@@ -16,13 +16,14 @@ type TerdutEscalationRuleSpecApplyConfiguration struct {
 	TeamRef *LocalRefApplyConfiguration `json:"teamRef,omitempty"`
 	// repeatCount is how many times the levels are repeated after the last level has been paged. Defaults to 0.
 	RepeatCount *int32 `json:"repeatCount,omitempty"`
-	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached, such as payments-fallback.
+	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached. Choose a long, random name of your
+	// own, such as pages-7fq2xk9vd4mw, because anyone who can guess it may be able to read the pages.
 	FallbackTopic *string `json:"fallbackTopic,omitempty"`
 	// levels lists the escalation steps in the order in which they are paged.
 	Levels []EscalationLevelApplyConfiguration `json:"levels,omitempty"`
 	// deletionPolicy determines what happens to the policy on the server when this TerdutEscalationRule is deleted.
 	// Delete clears the policy, or replaces it if another rule is waiting for the same team. Orphan keeps the policy.
-	// Defaults to Delete.
+	// Defaults to Orphan.
 	DeletionPolicy *terdutv1alpha1.DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 

@@ -12,6 +12,9 @@ import (
 // TerdutEscalationRuleStatus is the observed state of a TerdutEscalationRule.
 type TerdutEscalationRuleStatusApplyConfiguration struct {
 	RemoteStatusApplyConfiguration `json:""`
+	// deletionPolicyChecked is true once the operator has made sure that a deletionPolicy of Delete comes from a user.
+	// Before version 0.12, the API server stored Delete as the default.
+	DeletionPolicyChecked *bool `json:"deletionPolicyChecked,omitempty"`
 	// retiring lists objects on the server that have been replaced and still have to be deleted.
 	//
 	// Deprecated: only operator version 0.1 wrote it.
@@ -87,6 +90,14 @@ func (b *TerdutEscalationRuleStatusApplyConfiguration) WithEarlier(value *Earlie
 // If called multiple times, the PendingCreate field is set to the value of the last call.
 func (b *TerdutEscalationRuleStatusApplyConfiguration) WithPendingCreate(value *PendingCreateApplyConfiguration) *TerdutEscalationRuleStatusApplyConfiguration {
 	b.RemoteStatusApplyConfiguration.PendingCreate = value
+	return b
+}
+
+// WithDeletionPolicyChecked sets the DeletionPolicyChecked field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the DeletionPolicyChecked field is set to the value of the last call.
+func (b *TerdutEscalationRuleStatusApplyConfiguration) WithDeletionPolicyChecked(value bool) *TerdutEscalationRuleStatusApplyConfiguration {
+	b.DeletionPolicyChecked = &value
 	return b
 }
 

@@ -21,13 +21,14 @@ type TerdutTeamSpecApplyConfiguration struct {
 	// groups alone, except that it clears them once when you remove the field.
 	OIDC *TeamOIDCApplyConfiguration `json:"oidc,omitempty"`
 	// adoptionPolicy determines whether the operator adopts an existing team that has the same displayName and is not
-	// managed by another TerdutTeam. Auto adopts the team if this resource is in the server's namespace, or if the
-	// server's allowedTeams.adopt permits it. Never reports a NameConflict instead. Defaults to Auto.
+	// managed by another TerdutTeam. Auto adopts the team if this resource is in the server's namespace, if a deleted
+	// TerdutTeam of this namespace left the team behind, or if the server's allowedTeams.adopt permits it. Never reports
+	// a NameConflict instead. Defaults to Auto.
 	AdoptionPolicy *terdutv1alpha1.AdoptionPolicy `json:"adoptionPolicy,omitempty"`
-	// deletionPolicy determines what happens to the team on the server when this TerdutTeam is deleted. Delete removes
-	// the team and everything in it, and Orphan keeps the team. The team's own API key is revoked in both cases. If
-	// another TerdutTeam in this namespace is waiting for the same displayName, it takes over the team instead.
-	// Defaults to Delete.
+	// deletionPolicy determines what happens to the team on the server when this TerdutTeam is deleted. Orphan keeps the
+	// team, and a later TerdutTeam in this namespace with the same displayName gets it back. Delete removes the team and
+	// everything in it, unless another TerdutTeam in this namespace is waiting for the same displayName. The team's own
+	// API key is revoked in both cases. Defaults to Orphan.
 	DeletionPolicy *terdutv1alpha1.DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 

@@ -17,6 +17,9 @@ type TerdutTeamStatusApplyConfiguration struct {
 	// managesGroups is true while the team's groups on the server may come from spec.oidc. The operator then clears them
 	// if that field is removed.
 	ManagesGroups *bool `json:"managesGroups,omitempty"`
+	// deletionPolicyChecked is true once the operator has made sure that a deletionPolicy of Delete comes from a user.
+	// Before version 0.12, the API server stored Delete as the default.
+	DeletionPolicyChecked *bool `json:"deletionPolicyChecked,omitempty"`
 	// adoptable identifies an existing team on the server with the same displayName. The operator adopts that team as
 	// soon as the TerdutServer's allowedTeams.adopt permits it.
 	Adoptable *AdoptableTeamApplyConfiguration `json:"adoptable,omitempty"`
@@ -113,6 +116,14 @@ func (b *TerdutTeamStatusApplyConfiguration) WithTeamID(value int64) *TerdutTeam
 // If called multiple times, the ManagesGroups field is set to the value of the last call.
 func (b *TerdutTeamStatusApplyConfiguration) WithManagesGroups(value bool) *TerdutTeamStatusApplyConfiguration {
 	b.ManagesGroups = &value
+	return b
+}
+
+// WithDeletionPolicyChecked sets the DeletionPolicyChecked field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the DeletionPolicyChecked field is set to the value of the last call.
+func (b *TerdutTeamStatusApplyConfiguration) WithDeletionPolicyChecked(value bool) *TerdutTeamStatusApplyConfiguration {
+	b.DeletionPolicyChecked = &value
 	return b
 }
 

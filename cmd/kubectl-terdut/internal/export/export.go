@@ -255,7 +255,7 @@ func (e *Exporter) warnings() []string {
 	var out []string
 	if len(e.out) > 0 {
 		out = append(out, "the manifests set deletionPolicy: Orphan, so deleting a resource leaves its object active "+
-			"on the server. To have the object deleted too, remove the deletionPolicy lines once all resources are "+
+			"on the server. To have the object deleted too, change deletionPolicy to Delete once all resources are "+
 			"Ready",
 			"users, team members, on-call schedules, API keys and incidents have no custom resources, so they are not "+
 				"exported. They remain on the server")

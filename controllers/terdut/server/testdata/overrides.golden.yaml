@@ -32,7 +32,10 @@ spec:
       app.kubernetes.io/instance: terdut
       app.kubernetes.io/name: terdut-server
   strategy:
-    type: Recreate
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
   template:
     metadata:
       annotations:

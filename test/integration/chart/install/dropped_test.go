@@ -6,7 +6,6 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -60,14 +59,12 @@ func droppedIn(notes string) []string {
 	return strings.Split(strings.TrimSpace(strings.Split(notes, "\n\n")[1]), "\n  ")
 }
 
-// runAdvice runs the command in Helm's notes that starts with `helm <verb>`, replacing the REVISION placeholder with 1.
-func (w *world) runAdvice(notes, verb string) string {
+// refusedValues runs `helm upgrade`, expects it to fail, and returns the dropped values that the error lists.
+func (w *world) refusedValues(args ...string) []string {
 	w.t.Helper()
-	command := regexp.MustCompile(`(?m)^  helm (` + verb + `[^>\n]+)`).FindStringSubmatch(notes)
-	w.Expect(command).NotTo(BeNil(), notes)
-	output, err := w.helm.Run(w.t.Context(), strings.Fields(strings.ReplaceAll(command[1], "REVISION", "1"))...)
-	w.Expect(err).NotTo(HaveOccurred())
-	return output
+	_, err := w.helm.Run(w.t.Context(), append([]string{"upgrade", release, "--namespace=" + w.system}, args...)...)
+	w.Expect(err).To(MatchError(ContainSubstring("nothing was changed, because this upgrade would drop these values")))
+	return strings.Fields(strings.Split(err.Error(), "\n\n")[1])
 }
 
 // valuesFile writes values to a temporary file and returns the --values flag for that file.
@@ -85,8 +82,8 @@ func (w *world) mustKubectl(args ...string) string {
 	return string(output)
 }
 
-// TestNotesNameDroppedSiteSettings drops every site setting, and runs the commands that the notes suggest.
-func TestNotesNameDroppedSiteSettings(t *testing.T) {
+// TestUpgradeKeepsSiteSettings checks that an upgrade drops a site setting or a module only on purpose.
+func TestUpgradeKeepsSiteSettings(t *testing.T) {
 	w := newWorld(t, "flags")
 	values := w.valuesFile(allSiteValues)
 	stewardFlags := func() string {
@@ -104,32 +101,25 @@ func TestNotesNameDroppedSiteSettings(t *testing.T) {
 	const try = "--dry-run=server"
 	changed := w.notes(chart, try, values, "--set=modules.steward.site.backupStore=other,image.tag=next")
 	w.Expect(changed).To(HavePrefix("terdut-operator "))
-	one := w.notes(chart, try, values, "--set=modules.steward.site.backupStore=")
-	w.Expect(droppedIn(one)).To(ConsistOf("modules.steward.site.backupStore"))
+	const store = "modules.steward.site.backupStore"
+	w.Expect(w.refusedValues(chart, values, "--set="+store+"=")).To(ConsistOf(store))
+	w.Expect(droppedIn(w.notes(chart, try, values, "--set="+store+"=,allowDropped={"+store+"}"))).To(ConsistOf(store))
 
-	// Set one value, because Helm reuses the previous values if an upgrade sets none.
-	notes := w.notes(chart, "--set=replicas=1")
-	w.Expect(notes).To(HavePrefix("WARNING: this upgrade has dropped these values"))
-	w.Expect(droppedIn(notes)).To(ContainElements("modules.steward.enabled", "modules.terdut.defaultGateway"))
+	refused := w.refusedValues(chart, "--set=image.tag=next")
+	w.Expect(refused).To(ContainElements("modules.steward.enabled", "modules.terdut.defaultGateway"))
 	for setting := range strings.FieldsSeq(`gateway gatewayListener ingressClass ingressAnnotations dataNodes
 		routeAnnotationKeys certificateIssuer peers.gateway peers.prometheus waitImage imageCatalog cacheImage redisOperatorGroup
 		backupStore backupServiceAccount selinux volumeBackupSecret resticImage sharedStorageClass storageClass
 		databaseStorageClass monitoringLabels prober`) {
-		w.Expect(droppedIn(notes)).To(ContainElement(MatchRegexp(`^modules\.steward\.site\.%s\b`, setting)))
+		w.Expect(refused).To(ContainElement(MatchRegexp(`^modules\.steward\.site\.%s\b`, setting)))
 	}
-	w.runAdvice(notes, "rollback")
 	w.Expect(stewardFlags()).To(Equal(installed))
+	w.Expect(w.run("status")).To(ContainSubstring("REVISION: 1\n"))
 
-	// When the chart version changes, the notes must not suggest a rollback, because that would be a downgrade.
-	newer := t.TempDir()
-	w.Expect(os.CopyFS(newer, os.DirFS(chart))).To(Succeed())
-	definition, err := os.ReadFile(filepath.Join(newer, "Chart.yaml"))
-	w.Expect(err).NotTo(HaveOccurred())
-	definition = regexp.MustCompile(`(?m)^version: .*$`).ReplaceAll(definition, []byte("version: 99.0.0"))
-	w.Expect(os.WriteFile(filepath.Join(newer, "Chart.yaml"), definition, 0o600)).To(Succeed())
-	notes = w.notes(newer, "--set=modules.steward.enabled=true")
-	w.Expect(notes).NotTo(ContainSubstring("helm rollback"))
-	values = w.valuesFile(w.runAdvice(notes, "get values"))
-	w.Expect(w.notes(newer, values)).To(HavePrefix("terdut-operator "))
+	w.notes(chart, "--set=modules.steward.enabled=false,modules.terdut.defaultGateway=infra/public")
+	w.Expect(w.mustKubectl("get", "deployments", "-n", w.system, "-o=name")).NotTo(ContainSubstring("steward"))
+	w.Expect(w.notes(chart, try, "--set=modules.terdut.defaultGateway=infra/public")).
+		To(HavePrefix("terdut-operator "), "a module that is off can be left out")
+	w.run("rollback", "1")
 	w.Expect(stewardFlags()).To(Equal(installed))
 }

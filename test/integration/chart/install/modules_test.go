@@ -5,6 +5,7 @@ package install_test
 import (
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -71,6 +72,28 @@ func TestTendAlone(t *testing.T) {
 	w.kubectl("", `wait tapp alone --for=jsonpath={.status.conditions[?(@.type=="Ready")].reason}=Suspended`)
 	w.kubectl(manifest, "delete --timeout=1m -f -")
 	stop()
+}
+
+// TestOverlaysKeepResources installs a module from config/install, and checks that deleting the overlay keeps the CRD that
+// the operator has created.
+func TestOverlaysKeepResources(t *testing.T) {
+	w := newWorld(t, "overlays")
+	w.system, w.oncall = "steward-system", "steward-system"
+	w.deleteDefinitions()
+	defer w.deleteDefinitions()
+	overlay := t.TempDir()
+	w.Expect(os.CopyFS(filepath.Join(overlay, "config"), os.DirFS(root+"/config"))).To(Succeed())
+	resources := []byte("resources: [config/install/terdut, config/install/steward, config/install/tend]")
+	w.Expect(os.WriteFile(filepath.Join(overlay, "kustomization.yaml"), resources, 0o600)).To(Succeed())
+	w.Expect(w.mustKubectl("kustomize", overlay)).NotTo(ContainSubstring("\nkind: CustomResourceDefinition"))
+
+	steward := filepath.Join(overlay, "config/install/steward")
+	w.mustKubectl("apply", "--server-side", "-k", steward)
+	_, stop := w.startOperator(release + "-steward")
+	w.mustKubectl("wait", "--for=condition=Established", "crd/applications.platform.steward.sh")
+	stop()
+	w.mustKubectl("delete", "--wait=false", "-k", steward)
+	w.Expect(w.definitions()).To(ContainElement("applications.platform.steward.sh"))
 }
 
 // definitions returns the names of all installed custom resource definitions.

@@ -41,9 +41,8 @@ func (w *world) installMonitoring() (remove func()) {
 	return func() { w.mustKubectl("delete", files) }
 }
 
-// TestNotesNameDroppedValues checks that Helm's notes list the values that an upgrade drops. It upgrades first with an
-// outdated values file, and then with partial values in an upgrade that fails because no pods start.
-func TestNotesNameDroppedValues(t *testing.T) {
+// TestUpgradeKeepsSafeguards upgrades with an outdated values file, and then removes the same values on purpose.
+func TestUpgradeKeepsSafeguards(t *testing.T) {
 	w := newWorld(t, "dropped")
 	defer w.installMonitoring()()
 	older := w.valuesFile(olderValues)
@@ -53,24 +52,12 @@ func TestNotesNameDroppedValues(t *testing.T) {
 		modules.steward.rules.teams.namespaceSelector.matchLabels[example.com/team] modules.tend.users
 		modules.tend.class.caps.cpu modules.tend.class.caps.memory modules.tend.class.caps.pods modules.tend.class.caps.storage`)
 
-	notes := w.notes(chart, ownImage, older)
-	t.Logf("an older file:\n%s", notes)
-	w.Expect(droppedIn(notes)).To(ConsistOf(later))
-	w.runAdvice(notes, "rollback")
+	w.Expect(w.refusedValues(chart, ownImage, older)).To(ConsistOf(later))
+	w.Expect(w.mustKubectl("get", "validatingadmissionpolicies", "-o=name")).To(ContainSubstring("teams"))
 
-	_, err := w.helm.Run(t.Context(), "upgrade", release, chart, "-n", w.system, "--set=replicas=2", "--wait", "--timeout=1s")
-	w.Expect(err).To(MatchError(ContainSubstring("UPGRADE FAILED")))
-	notes, err = w.helm.Run(t.Context(), "get", "notes", release, "-n", w.system)
-	t.Logf("helm get notes, after a partial file has failed:\n%s", notes)
-	w.Expect(droppedIn(notes), err).To(ConsistOf(append(later, "image.repository", "modules.steward.enabled", "modules.tend.enabled",
-		"modules.steward.site.gateway", "modules.steward.site.backupStore", "modules.steward.site.volumeBackupSecret")))
-
-	notes = w.notes(chart, ownImage)
-	history := w.runAdvice(notes, "history")
-	t.Logf("a retry that drops a further value:\n%s\n%s", notes, history)
-	w.Expect(droppedIn(notes)).To(ConsistOf("replicas"))
-	w.Expect(history).To(MatchRegexp(`(?m)^4\s.*failed`))
-	w.Expect(w.runAdvice(notes, "get values")).To(ContainSubstring("action: Deny"))
+	const onPurpose = "--set=metrics.serviceMonitor.enabled=false,allowDropped={modules.steward.rules.teams,modules.tend}"
+	w.Expect(droppedIn(w.notes(chart, older, onPurpose))).To(ConsistOf(append(later, "image.repository")))
+	w.Expect(droppedIn(w.notes(chart, older))).To(BeEmpty(), "the confirmation is needed only once")
 }
 
 // TestNotesKnowEachShape checks that Helm's notes also report dropped list entries and dropped values that were false,

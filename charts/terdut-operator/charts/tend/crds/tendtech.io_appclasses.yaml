@@ -353,8 +353,8 @@ spec:
               priorityClasses:
                 description: |-
                   priorityClasses lists the PriorityClasses that pods in a sandbox may use, such as low-priority. An empty list
-                  allows none. If the cluster has a default PriorityClass, include it in the list. If the field is not set, all
-                  classes are allowed.
+                  allows none. If the cluster has a default PriorityClass, include it in the list. If the field is not set, only
+                  the default class is allowed, and a sandbox keeps any other class for as long as its workloads use it.
                 items:
                   maxLength: 63
                   pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$

@@ -126,8 +126,9 @@ spec:
               deletionPolicy:
                 default: Retain
                 description: |-
-                  deletionPolicy determines what happens to the sandbox's namespace when the App is deleted. Retain keeps the
-                  namespace, and Delete removes it with all its data. Defaults to Retain.
+                  deletionPolicy determines what happens to the sandbox's namespace when the App is deleted. Retain stops its
+                  workloads and removes the owner's access, but keeps the namespace and its data. Delete removes the namespace with
+                  all its data. Defaults to Retain.
                 enum:
                 - Retain
                 - Delete

@@ -65,18 +65,19 @@ spec:
             description: spec is the desired state of the escalation policy.
             properties:
               deletionPolicy:
-                default: Delete
+                default: Orphan
                 description: |-
                   deletionPolicy determines what happens to the policy on the server when this TerdutEscalationRule is deleted.
                   Delete clears the policy, or replaces it if another rule is waiting for the same team. Orphan keeps the policy.
-                  Defaults to Delete.
+                  Defaults to Orphan.
                 enum:
                 - Delete
                 - Orphan
                 type: string
               fallbackTopic:
-                description: fallbackTopic is the ntfy topic that is paged when nobody
-                  else can be reached, such as payments-fallback.
+                description: |-
+                  fallbackTopic is the ntfy topic that is paged when nobody else can be reached. Choose a long, random name of your
+                  own, such as pages-7fq2xk9vd4mw, because anyone who can guess it may be able to read the pages.
                 maxLength: 64
                 pattern: ^[-_A-Za-z0-9]*$
                 type: string
@@ -236,6 +237,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              deletionPolicyChecked:
+                description: |-
+                  deletionPolicyChecked is true once the operator has made sure that a deletionPolicy of Delete comes from a user.
+                  Before version 0.12, the API server stored Delete as the default.
+                type: boolean
               earlier:
                 description: |-
                   earlier identifies this resource's objects in a database that the server used before. If the server returns to

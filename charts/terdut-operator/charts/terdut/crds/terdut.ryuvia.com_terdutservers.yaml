@@ -2860,8 +2860,9 @@ spec:
                   are sent.
                 properties:
                   fallbackTopic:
-                    description: fallbackTopic is the ntfy topic that is paged when
-                      nobody else can be reached, such as oncall-fallback.
+                    description: |-
+                      fallbackTopic is the ntfy topic that is paged when nobody else can be reached. Choose a long, random name of your
+                      own, such as pages-7fq2xk9vd4mw, because anyone who can guess it may be able to read the pages.
                     maxLength: 64
                     pattern: ^[-_A-Za-z0-9]*$
                     type: string

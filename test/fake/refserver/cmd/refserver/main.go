@@ -25,6 +25,7 @@ func main() {
 	options := refserver.Options{
 		Database:      os.Getenv(wire.EnvDatabaseURL),
 		NtfyURL:       os.Getenv(wire.EnvNtfyURL),
+		NtfyToken:     os.Getenv(wire.EnvNtfyToken),
 		FallbackTopic: os.Getenv(wire.EnvNtfyFallbackTopic),
 		StaleAfter:    staleAfter,
 	}
