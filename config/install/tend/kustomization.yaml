@@ -6,10 +6,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../modules/tend
+  - crds_role.yaml
   - crds_binding.yaml
 components:
   - ../without-crds
-patches:
-  - target: {kind: ClusterRole, name: terdut-operator-crds}
-    patch: |
-      - {op: replace, path: /metadata/name, value: terdut-operator-tend-crds}

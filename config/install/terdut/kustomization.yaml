@@ -6,6 +6,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../modules/terdut
+  - crds_role.yaml
   - crds_binding.yaml
 components:
   - ../without-crds

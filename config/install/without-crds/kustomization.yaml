@@ -1,8 +1,6 @@
 # Removes the CRDs from a module's manifests, and lets the operator manage them instead.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources:
-  - crds_role.yaml
 patches:
   - target: {kind: CustomResourceDefinition}
     patch: |

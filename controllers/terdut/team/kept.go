@@ -55,22 +55,28 @@ func (k *kind) recordKept(ctx context.Context) error {
 // time is unknown, the name must match too, because a restored server reuses IDs.
 func (k *kind) regains(ctx context.Context, o remote.Object) (bool, error) {
 	kept, err := secrets.Read(ctx, k.keptName(o.ID), k.w.Live)
-	if kept == nil || kept.Annotations[keptForAnnotation] == "" {
+	if kept == nil || kept.Annotations[keptForAnnotation] != k.team.Namespace {
 		return false, err
 	}
 	identity := secrets.ObjectOf(kept)
 	hasTimes := !identity.CreatedAt.IsZero() && !o.CreatedAt.IsZero()
-	if !identity.Is(o.ID, o.CreatedAt) || (!hasTimes && kept.Annotations[keptNameAnnotation] != o.Name) {
-		return false, nil
-	}
-	k.kept = kept
-	return kept.Annotations[keptForAnnotation] == k.team.Namespace, nil
+	return identity.Is(o.ID, o.CreatedAt) && (hasTimes || kept.Annotations[keptNameAnnotation] == o.Name), nil
 }
 
-// forgetKept deletes the record of a kept team that this reconcile has adopted.
+// forgetKept deletes the record of a kept team that this TerdutTeam has adopted.
 func (k *kind) forgetKept(ctx context.Context) error {
-	if k.kept == nil || record.Of(k.team) == nil || k.keptName(k.team.Status.TeamID).Name != k.kept.Name {
+	recorded := record.Of(k.team)
+	kept, err := secrets.Read(ctx, k.keptName(recorded.ID), k.w.Client)
+	if kept == nil || kept.Annotations[keptForAnnotation] == "" {
+		return err
+	}
+	// The record may belong to a team with the same ID in the server's earlier database.
+	if !secrets.ObjectOf(kept).Is(recorded.ID, record.Time(recorded.CreatedAt)) {
 		return nil
 	}
-	return apply.Delete(ctx, k.w.Client, k.kept)
+	// Another operator instance may have written the record, because this TerdutTeam has just been deleted.
+	if err = k.w.CheckFresh(ctx); err != nil {
+		return err
+	}
+	return apply.Delete(ctx, k.w.Client, kept)
 }

@@ -29,8 +29,6 @@ type kind struct {
 	// created is the ID of the team that this reconcile has created, or 0 if it has created none. The ID is kept
 	// because the new team may be missing from the server's list of teams.
 	created int64
-	// kept is the Secret that records the team as kept, if this reconcile has tried to adopt such a team.
-	kept *corev1.Secret
 }
 
 func newKind(w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) *kind {

@@ -136,6 +136,10 @@ func (u upgrade) everythingCanBeDeleted() {
 	data := u.current().Cluster.retainedData()
 	u.deleteAll("App", "Application")
 	teams := u.remaining("Teams", "Policies")
+	for _, team := range u.current().Cluster.ofKind("TerdutTeam").where(saysDelete) {
+		id := fmt.Sprint("/", field(team, "status", "teamID"))
+		teams = slices.DeleteFunc(teams, func(row string) bool { return strings.HasPrefix(row, "scoped/") && strings.HasSuffix(row, id) })
+	}
 	u.deleteAll("TerdutEscalationRule", "TerdutDeadmanSwitch", "TerdutAlertSource")
 	var forgotten []string
 	if u.name == "0.1-0.2" {
@@ -145,7 +149,7 @@ func (u upgrade) everythingCanBeDeleted() {
 	}
 	u.Expect(u.remaining("Switches", "Integrations")).To(ConsistOf(forgotten))
 	u.deleteAll("TerdutTeam")
-	u.Expect(u.remaining("Teams", "Policies")).To(ConsistOf(teams), "no manifest says Delete")
+	u.Expect(u.remaining("Teams", "Policies")).To(ConsistOf(teams), "only an explicit Delete removes a team")
 	u.deleteAll("TerdutServer")
 	u.Expect(u.servers["external"].LiveKeys()).To(ConsistOf(HaveField("Name", "bootstrap")), "only its administrator has a key")
 

@@ -31,7 +31,8 @@ const leaving = "leaving"
 func (u upgrade) isLeaving(row string) bool {
 	team := u.stored.Cluster["/registry/"+v1alpha1.Domain+"/terdutteams/payments/"+leaving]
 	isAccount := strings.Contains(row, fmt.Sprint("terdut-team-", field(team, "status", "teamID")))
-	return isAccount || (strings.Contains(row, leaving) && strings.Contains(row, "-terdut-"))
+	// The team itself stays, because its manifest does not say Delete.
+	return isAccount || (strings.Contains(row, leaving) && strings.Contains(row, "team_id:"))
 }
 
 // lost returns the paths of the fields that were changed or removed. Fields that were added to a map are ignored.
@@ -177,7 +178,7 @@ func (u upgrade) obsoleteSecretsAreRemoved() {
 }
 
 // neverNew lists the kinds that an upgrade must never create, because a new object would mean a new key, new pods or an
-// empty data store. The only exception is the Job that backs up generated keys.
+// empty data store. The exceptions are the Job that backs up generated keys, and the record of a kept team.
 var neverNew = []string{"Secret", "Deployment", "Job", "Cluster", "Backup", "RabbitmqCluster", "RedisFailover", "PersistentVolumeClaim"}
 
 func (u upgrade) clusterIsUnchanged() {
@@ -197,7 +198,7 @@ func (u upgrade) clusterIsUnchanged() {
 	}
 	for key := range now.ofKind(neverNew...) {
 		backsUpKeys := now[key].GetKind() == "Job" && strings.HasSuffix(key, ".keys")
-		if u.stored.Cluster[key] == nil && !backsUpKeys {
+		if u.stored.Cluster[key] == nil && !backsUpKeys && !strings.Contains(key, "-kept-team-") {
 			u.t.Errorf("%s is new", key)
 		}
 	}
@@ -227,6 +228,11 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		matchers = append(matchers, map[string]any{"name": "namespace", "matchType": "=", "value": before.GetNamespace()})
 		u.Expect(unstructured.SetNestedSlice(before.Object, matchers, "spec", "route", "matchers")).To(Succeed())
 		return difference(before, after, "spec")
+	case "TerdutTeam", "TerdutEscalationRule":
+		if !saysDelete(before) {
+			before = before.DeepCopy()
+			u.Expect(unstructured.SetNestedField(before.Object, "Orphan", "spec", "deletionPolicy")).To(Succeed())
+		}
 	case "ControllerRevision":
 		return difference(before, after, "data", "revision", "metadata.annotations")
 	case "Ingress":
@@ -357,4 +363,9 @@ func (u upgrade) noWarningIsRepeated() {
 			u.Expect(fmt.Sprint(field(stored, "status"))).NotTo(ContainSubstring(e.Note))
 		}
 	}
+}
+
+// saysDelete reports whether the manifest of a team or rule has the deletion policy Delete. Those are in teams.yaml.
+func saysDelete(o *unstructured.Unstructured) bool {
+	return o.GetName() == "interns" || o.GetName() == "festival"
 }

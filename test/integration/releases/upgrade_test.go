@@ -210,7 +210,14 @@ type report func(format string, args ...any)
 func (u upgrade) eventually(check func(now *fixture, problem report)) {
 	u.t.Helper()
 	u.Eventually(func() (problems []string) {
-		check(u.current(), func(format string, args ...any) { problems = append(problems, fmt.Sprintf(format, args...)) })
+		now := u.current()
+		// This stands in for the quota controller, which does not run here.
+		for _, quota := range now.Cluster.ofKind("ResourceQuota") {
+			if quota.GetName() == "tend-priority-classes" && field(quota, "status", "hard") == nil {
+				u.setStatus(quota, `{"hard": {"pods": "0"}}`)
+			}
+		}
+		check(now, func(format string, args ...any) { problems = append(problems, fmt.Sprintf(format, args...)) })
 		slices.Sort(problems)
 		return problems
 	}).Should(BeEmpty())

@@ -49,7 +49,7 @@ func TestSecondRelease(t *testing.T) {
 	stopSecond()
 
 	// The overlap check never rejects an upgrade.
-	w.run("upgrade", chart, steward)
+	w.run("upgrade", chart, steward+",allowDropped={watchNamespaces}")
 	w.Expect(w.command(plugin, "", "doctor -A")).To(ContainSubstring("runs the same module"))
 	w.Expect(w.helm.Run(t.Context(), "uninstall", "second", "-n", w.system)).Error().NotTo(HaveOccurred())
 	w.Expect(second(try, "kube-public", "")).Error().To(refused("the whole cluster"))

@@ -103,7 +103,7 @@ func TestTend(t *testing.T) {
 	}{
 		{"the creator changes", "own", alice, stop, ""},
 		{"the creator deletes", "own", alice, "", ""},
-		{"the creator deletes an App whose sandbox runs on", "kept", alice, "", "the sandbox would keep running without a budget"},
+		{"the creator deletes an App whose sandbox is retained", "kept", alice, "", ""},
 		{"another user changes", "own", bob, stop, "App own belongs to alice"},
 		{"another user deletes", "own", bob, "", "App own belongs to alice"},
 		{"the owner changes", "team", bob, stop, ""},

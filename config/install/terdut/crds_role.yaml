@@ -3,7 +3,7 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: terdut-operator-crds
+  name: terdut-operator-terdut-crds
   labels:
     app.kubernetes.io/name: terdut-operator
 rules:
