@@ -58,6 +58,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/staging"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/app"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
@@ -239,7 +240,11 @@ func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, allSecret
 		Unlabeled: cmp.Or[client.Reader](o.Unlabeled, allSecrets), ClusterWide: len(o.Namespaces) == 0, Namespaces: o.Namespaces,
 		Status: reporter,
 	}
-	return apps.SetupWithManager(ctx, mgr, allSecrets)
+	if err = apps.SetupWithManager(ctx, mgr, allSecrets); err != nil {
+		return err
+	}
+	images := &staging.Reconciler{Client: c, Reader: apps.Reader(), Recorder: reporter.Recorder, Namespaces: o.Namespaces}
+	return errors.Join(export(images), images.SetupWithManager(mgr))
 }
 
 func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets cache.Cache) error {

@@ -1,12 +1,14 @@
 package controllers_test
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -15,8 +17,12 @@ import (
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/staging"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/app"
 )
 
@@ -31,9 +37,20 @@ func TestMetrics(t *testing.T) {
 	idea := &tend.App{ObjectMeta: metav1.ObjectMeta{Name: "bot"}, Spec: tend.AppSpec{ClassRef: tend.Ref{Name: "sandbox"}, RequestedBy: "alice", Expiry: &at}}
 	idea.Status = tend.AppStatus{State: tend.StateSandbox, CostStatus: &tend.CostStatus{State: tend.CostNormal, Spent: "30.00", Limit: "120"}}
 
-	c := fake.NewClientBuilder().WithScheme(controllers.Scheme()).WithObjects(team, service, idea).Build()
+	database := live.NewObject(kinds.Cluster)
+	database.SetNamespace("shop")
+	database.SetName("web-db")
+	database.SetAnnotations(map[string]string{"terdut.ryuvia.com/image-state": "Halted"})
+
+	c := fake.NewClientBuilder().WithScheme(controllers.Scheme()).WithObjects(team, service, idea, database).Build()
+	mapper := meta.NewDefaultRESTMapper(nil)
+	mapper.Add(kinds.Cluster.GroupVersionKind, meta.RESTScopeNamespace)
+	reader := &live.Reader{Cached: c, Watches: optional.NewWatches(mapper, func(context.Context, *kinds.Kind) error { return nil })}
+	if _, err := reader.Watches.Ensure(t.Context(), kinds.Cluster); err != nil {
+		t.Fatal(err)
+	}
 	registry := prometheus.NewRegistry()
-	registry.MustRegister(&application.Metrics{Client: c}, &app.Metrics{Client: c},
+	registry.MustRegister(&application.Metrics{Client: c}, &app.Metrics{Client: c}, &staging.Reconciler{Reader: reader},
 		&status.Metrics{Client: c, Kinds: map[string]client.ObjectList{"TerdutTeam": &v1alpha1.TerdutTeamList{}, "App": &tend.AppList{}}})
 	families, err := registry.Gather()
 	if err != nil {
@@ -51,6 +68,7 @@ func TestMetrics(t *testing.T) {
 	}
 	want := []string{
 		"steward_application_info{name=web,namespace=shop,phase=Ready,team=payments,tier=critical} 1",
+		"steward_database_image_state{name=web-db,namespace=shop,state=Halted} 1",
 		"tend_app_budget_ratio{name=bot,owner=alice} 0.25",
 		"tend_app_expiry_timestamp_seconds{name=bot,owner=alice} 1000",
 		"tend_app_info{class=sandbox,cost=normal,name=bot,owner=alice,state=Sandbox} 1",

@@ -4982,9 +4982,8 @@ spec:
                     format: date-time
                     type: string
                   image:
-                    description: |-
-                      image is the PostgreSQL image of the database. It is empty if the image comes from an image catalog. A restore of
-                      this archive uses the same image.
+                    description: image is the PostgreSQL image that the database's
+                      primary runs. A restore of this archive uses the same image.
                     maxLength: 1024
                     type: string
                   lastSuccessfulBackup:

@@ -17,6 +17,7 @@ files           shared     backups,restic,gitea,valkey,traefik             barma
 moves           shared     backups,restic                                  barman-cli-cloud,busybox
 drills          shared     backups,prometheus-operator                     barman-cli-cloud,prometheus
 database-changes shared    -                                               -
+image-updates   images     backups                                         barman-cli-cloud
 upgrade         shared     backups,postgresql-17                           barman-cli-cloud
 monitoring      shared     monitoring,traefik                              prometheus,prometheus-blackbox-exporter
 team-alerts     shared     -                                               prometheus

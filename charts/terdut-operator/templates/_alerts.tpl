@@ -95,6 +95,18 @@ alerts use $available instead, which selects all TerdutServers.
     summary: heartbeat that fires as long as Prometheus evaluates alerts and {{ if $servers }}the chosen{{ else }}all{{ end }} on-call servers are available
     runbook_url: {{ $docs }}/troubleshooting.md#terdutwatchdog
 {{- end }}
+{{- if eq $module "steward" }}
+- alert: DatabaseUpdatesStopped
+  expr: >-
+    count by (state) (max by (namespace, name, state) (steward_database_image_state{
+    {{- $job }},state=~"TestFailed|TestStuck|Failed|Overdue|Held|Halted|Blocked"}))
+  for: 5m
+  labels:
+    severity: warning
+  annotations:
+    summary: {{ "the PostgreSQL update has stopped in the state {{ $labels.state }} for {{ $value }} of the databases" | quote }}
+    runbook_url: {{ $docs }}/troubleshooting.md#databaseupdatesstopped
+{{- end }}
 {{- if eq $module "tend" }}
 {{- range list (list 75 ">= 0.75 < 0.9") (list 90 ">= 0.9 < 1") (list 100 ">= 1") }}
 - alert: AppBudget{{ first . }}

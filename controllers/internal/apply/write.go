@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -52,6 +53,16 @@ func lockedPatch(c client.Client, before, changed client.Object, write func(clie
 		err = fmt.Errorf("%w: %w", err, status.ErrStale)
 	}
 	return writeError(c, "patch", before, err)
+}
+
+// Create creates an object exactly as the configuration describes it, without adding an owner. It returns a conflict
+// error if the object exists.
+func Create(ctx context.Context, c client.Client, config runtime.ApplyConfiguration) error {
+	want, err := toUnstructured(config)
+	if err != nil {
+		return err
+	}
+	return wrapApplyError(want, sendNew(ctx, c, want))
 }
 
 // Delete deletes an object. A UID precondition ensures that it never deletes a newer object with the same name. It

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
@@ -152,6 +153,7 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 	if parts.Database && !app.Spec.Suspended {
 		rules = append(rules, databaseDown(app, parts.DatabaseIsAwaited))
 		rules = append(rules, databaseAlerts(app)...)
+		rules = append(rules, postgresAlerts(spec.QuantityBytes(spec.DatabaseStorage(app.Spec.Database)))...)
 		rules = append(rules, standbyAlerts(app, effective.DatabaseInstances, parts.DatabaseApart)...)
 		rules = append(rules, fullDiskAlerts(app, parts.FullDisk)...)
 		if parts.BackupSchedule != "" {

@@ -106,6 +106,27 @@ func databaseAlerts(app *v1alpha1.Application) []rule {
 	}}
 }
 
+// postgresAlerts returns the alerts about slow developments in PostgreSQL that end with a stopped database. The storage
+// parameter is the size of one instance's disk, in bytes.
+func postgresAlerts(storage int64) []rule {
+	const slots = `{$instances,slot_name!~"_cnpg_.*"}`
+	return []rule{{
+		name: "DatabaseSlotInactive", severity: warning, lasting: "15m",
+		expr: fmt.Sprintf("max by (slot_name) (cnpg_pg_replication_slots_pg_wal_lsn_diff%s > %d"+
+			" and on (pod, slot_name) cnpg_pg_replication_slots_active%[1]s == 0"+
+			" unless on (pod) cnpg_pg_replication_in_recovery{$instances} == 1)", slots, storage/10),
+		summary: "replication slot {{ $labels.slot_name }} of database $db has no consumer, and is filling the volume",
+		description: "PostgreSQL keeps all WAL that the slot's consumer has not read, which is now more than a tenth of " +
+			"the volume. Restart the consumer, or ask the platform team to drop the slot with pg_drop_replication_slot.",
+	}, {
+		name: "DatabaseTransactionIDOld", severity: warning, lasting: "15m",
+		expr:    "max(cnpg_pg_database_xid_age{$instances}) > 1e9 or max(cnpg_pg_database_mxid_age{$instances}) > 1e9",
+		summary: "database $db has used half of its transaction IDs since its last complete vacuum",
+		description: "PostgreSQL rejects writes once all of them are used. Look for what blocks the vacuum: a long " +
+			"transaction in pg_stat_activity, a prepared one in pg_prepared_xacts, or a slot in pg_replication_slots.",
+	}}
+}
+
 // noBackups waits an hour, because a new namespace may receive its ObjectStore after its first Application.
 var noBackups = rule{
 	name: "DatabaseBackupTooOld", severity: warning, lasting: "1h", expr: "vector(1)",

@@ -91,6 +91,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	return err
 }
 
+// Reader returns the reader that shares the controller's caches and watches. It is nil before SetupWithManager.
+func (r *Reconciler) Reader() *live.Reader { return r.reader }
+
 // watch starts the watches and indexes that the controller needs for one kind of object.
 func (r *Reconciler) watch(
 	ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled ctrlcache.Cache, kind *kinds.Kind,

@@ -2,7 +2,9 @@ package cnpg
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
@@ -17,6 +19,8 @@ const (
 	// LabelCluster is the label that CloudNativePG sets on every object that it creates for a Cluster. Its value is the
 	// name of the Cluster.
 	LabelCluster = "cnpg.io/cluster"
+	// LabelInstance is the label that names the instance on its pod.
+	LabelInstance = "cnpg.io/instanceName"
 	// LabelJobRole is the label on the pod of a Job that initializes, restores, clones or upgrades an instance.
 	LabelJobRole = "cnpg.io/jobRole"
 	// AnnotationHibernation is the annotation that hibernates a Cluster. While its value is "on", CloudNativePG keeps
@@ -64,7 +68,12 @@ type ClusterSpec struct {
 			LogLevel        string `json:"log_min_messages,omitempty"`
 			MaxSlotWAL      string `json:"max_slot_wal_keep_size,omitempty"`
 			ClientCheck     string `json:"client_connection_check_interval,omitempty"`
+			LogLockWaits    string `json:"log_lock_waits,omitempty"`
+			TempFileLimit   string `json:"temp_file_limit,omitempty"`
 		} `json:"parameters,omitzero"`
+		// Libraries and Extensions are set only by administrators.
+		Libraries  []string         `json:"shared_preload_libraries,omitempty"`
+		Extensions []imageExtension `json:"extensions,omitempty"`
 	} `json:"postgresql,omitzero"`
 	// EnablePDB makes CloudNativePG create PodDisruptionBudgets for the instances.
 	EnablePDB bool `json:"enablePDB"`
@@ -115,6 +124,12 @@ type CatalogRef struct {
 	Kind     string `json:"kind"`
 	Name     string `json:"name"`
 	Major    int    `json:"major"`
+}
+
+// imageExtension is an extension that CloudNativePG mounts from an image of its own.
+type imageExtension struct {
+	// Image has no reference if the image catalog supplies it.
+	Image corev1.ImageVolumeSource `json:"image"`
 }
 
 // InitDB contains the locale settings with which CloudNativePG creates an empty database.
@@ -194,7 +209,31 @@ func (s *ClusterSpec) SetMaxConnections(number int32) {
 
 // Major returns the PostgreSQL major version from the image tag or the catalog reference. It returns 0 if neither
 // specifies a version.
-func (s *ClusterSpec) Major() int {
-	major, _ := strconv.Atoi(ImageTag.ReplaceAllString(s.ImageName, "${major}"))
-	return cmp.Or(major, s.ImageCatalogRef.Major)
+func (s *ClusterSpec) Major() int { return cmp.Or(MajorOf(s.ImageName), s.ImageCatalogRef.Major) }
+
+// MajorOf returns the number at the start of an image's tag, which CloudNativePG takes as the PostgreSQL major version.
+// It returns 0 if the tag does not begin with a number.
+func MajorOf(image string) int {
+	major, _ := strconv.Atoi(ImageTag.ReplaceAllString(image, "${major}"))
+	return major
+}
+
+// WithMajor returns the image that has the repository and the flavor of the given image, and another major version.
+// The flavor names the Linux distribution, on which the collations depend.
+func WithMajor(image string, major int) string {
+	return ImageTag.ReplaceAllString(image, fmt.Sprintf("${repository}:%d${flavor}", major))
+}
+
+// NeedsCatalogExtensions reports whether the image catalog supplies the image of one of the Cluster's extensions.
+func (s *ClusterSpec) NeedsCatalogExtensions() bool {
+	return slices.ContainsFunc(s.PostgreSQL.Extensions, func(e imageExtension) bool { return e.Image.Reference == "" })
+}
+
+// PreloadedLibraries returns the libraries that PostgreSQL loads when it starts. CloudNativePG adds pg_stat_statements
+// if one of its parameters is set.
+func (s *ClusterSpec) PreloadedLibraries() []string {
+	if s.PostgreSQL.Parameters.TrackStatements == "" {
+		return s.PostgreSQL.Libraries
+	}
+	return append(slices.Clone(s.PostgreSQL.Libraries), "pg_stat_statements")
 }

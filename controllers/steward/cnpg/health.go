@@ -54,6 +54,8 @@ type ClusterStatus struct {
 	InstanceNames []string `json:"instanceNames"`
 	// InstancesStatus lists the names of the instances whose pod exists, grouped by state, such as "healthy".
 	InstancesStatus map[string][]string `json:"instancesStatus"`
+	// Image is the image for new pods. It changes before any instance has restarted.
+	Image string `json:"image"`
 	// Data describes the image and the PostgreSQL major version that last ran on the data directory. It lags behind the
 	// spec during a major upgrade.
 	Data struct {

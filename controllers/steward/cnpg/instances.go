@@ -21,24 +21,47 @@ const (
 )
 
 // NeedsRestart reports whether an instance is known to need a restart, because it does not yet run with the PostgreSQL
-// parameters or the CPU and memory resources in the Cluster's spec. The members parameter lists the pods of the
-// Cluster.
+// parameters, the image, or the CPU and memory resources in the Cluster's spec. The members parameter lists the pods of
+// the Cluster.
 func NeedsRestart(cluster *Cluster, members []corev1.Pod) bool {
 	return cluster.Status.Phase == phaseApplying || slices.ContainsFunc(members, func(pod corev1.Pod) bool {
-		return slices.Contains(cluster.Status.InstanceNames, pod.Name) && hasOtherResources(&pod, cluster.Spec.Resources)
+		written := writtenContainer(&pod)
+		if written == nil || !slices.Contains(cluster.Status.InstanceNames, pod.Name) {
+			return false
+		}
+		hasOtherImage := cluster.Spec.ImageName != "" && written.Image != cluster.Spec.ImageName
+		return hasOtherImage || !equality.Semantic.DeepEqual(written.Resources, cluster.Spec.Resources)
 	})
 }
 
-// hasOtherResources reports whether CloudNativePG created the pod's PostgreSQL container with resources that differ
-// from the wanted ones. It returns false if the pod's annotation with the original spec cannot be read.
-func hasOtherResources(pod *corev1.Pod, wanted corev1.ResourceRequirements) bool {
+// writtenContainer returns a pod's PostgreSQL container as CloudNativePG generated it, before any admission controller
+// changed it. It returns nil if the pod is not an instance.
+func writtenContainer(pod *corev1.Pod) *corev1.Container {
 	var written corev1.PodSpec
 	if json.Unmarshal([]byte(pod.Annotations[annotationPodSpec]), &written) != nil {
-		return false
+		return nil
 	}
-	return slices.ContainsFunc(written.Containers, func(c corev1.Container) bool {
-		return c.Name == postgresContainer && !equality.Semantic.DeepEqual(c.Resources, wanted)
-	})
+	i := slices.IndexFunc(written.Containers, func(c corev1.Container) bool { return c.Name == postgresContainer })
+	if i < 0 {
+		return nil
+	}
+	return &written.Containers[i]
+}
+
+// InstanceImage returns the PostgreSQL image that CloudNativePG gave a pod, or "" if the pod is not an instance.
+func InstanceImage(pod *corev1.Pod) string {
+	if written := writtenContainer(pod); written != nil {
+		return written.Image
+	}
+	return ""
+}
+
+// FailsToRun reports whether an instance is unready, and its image cannot be pulled or PostgreSQL has been restarted
+// twice. The exit code shows nothing, because it is 0 when PostgreSQL fails to start.
+func FailsToRun(pod *corev1.Pod) bool {
+	container := pods.ContainerStatus(pod.Status.ContainerStatuses, postgresContainer)
+	waiting := container.State.Waiting
+	return !pods.IsReady(pod) && (container.RestartCount >= 2 || (waiting != nil && waiting.Reason == "ImagePullBackOff"))
 }
 
 // KilledForMemory returns the time at which the PostgreSQL container of a pod was OOM-killed. It returns the zero time

@@ -96,7 +96,7 @@ var (
 	Backup       = kind("postgresql.cnpg.io/v1", "Backup", Kind{Provider: cloudNativePG, Form: Unstructured})
 	ObjectStore  = kind("barmancloud.cnpg.io/v1", "ObjectStore", Kind{Provider: "the barman-cloud plugin", Form: Unstructured})
 	ScaledObject = kind("keda.sh/v1alpha1", "ScaledObject", Kind{Provider: "KEDA", Form: Unstructured})
-	ImageCatalog = kind("postgresql.cnpg.io/v1", "ClusterImageCatalog", Kind{Provider: cloudNativePG})
+	ImageCatalog = kind("postgresql.cnpg.io/v1", "ClusterImageCatalog", Kind{Provider: cloudNativePG, Form: Unstructured})
 )
 
 // Children lists the kinds that the operator creates for an Application, except for Secrets, Backups and

@@ -119,7 +119,7 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 		change.Notes = []string{"only the Kubernetes object is deleted, and no data or extension is dropped"}
 	case isBackup(c.after.app, step.Ref):
 		return nil
-	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != database.ImageCheckRef(c.after.app):
+	case step.Verb == decide.Prune && step.Kind != kinds.Revision && !database.IsCheck(c.after.app, step.Ref):
 		return change
 	case step.Verb == decide.Destroy:
 		change.Destroys = true

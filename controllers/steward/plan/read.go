@@ -126,8 +126,8 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 			continue
 		}
 		// Omit children that are not a lasting result of the spec. Backups are triggered by the state of the existing
-		// backups, and the Job that checks a new PostgreSQL image leaves nothing behind.
-		if isBackup(app, c.Ref) || c.Ref == database.ImageCheckRef(app) {
+		// backups, and the Jobs that check the database leave nothing behind.
+		if isBackup(app, c.Ref) || database.IsCheck(app, c.Ref) {
 			continue
 		}
 		res := out.results.CheckNeeds(c)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
@@ -131,7 +132,7 @@ func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application
 	db.Upgrade.AssumeChecked = true
 	catalog := client.ObjectKey{Name: upgrade.Catalog}
 	if upgrade.Catalog != "" && p.cluster.Hidden(ctx, kinds.ImageCatalog.GroupVersionKind, catalog) {
-		db.Upgrade.CatalogImage = "unknown"
+		db.Upgrade.CatalogImage = "unknown:" + strconv.Itoa(upgrade.Major)
 	}
 }
 

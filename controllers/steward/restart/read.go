@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/staging"
 )
 
 const (
@@ -44,8 +45,9 @@ type Pending struct {
 	RecheckAfter time.Duration
 }
 
-// Find returns the pending restart of a data service whose object the operator changed at or after the given time. It
-// returns nil if there is nothing to wait for, or if a broken instance blocks the restart.
+// Find returns the pending restart of a data service whose object the operator changed at or after the given time, or
+// whose image it is updating. It returns nil if there is nothing to wait for, or if a broken instance blocks the
+// restart.
 //
 // A cache with a single server is a Deployment, whose own status shows a rollout, so Find returns nil for it. The
 // reader must not be a cache, which might not contain the change yet.
@@ -58,6 +60,10 @@ func Find(
 	object := live.NewObject(service.Kind)
 	if err := api.Get(ctx, live.Key(app, service.Name), object); err != nil {
 		return nil, fmt.Errorf("read %s: %w", service.Ref, err)
+	}
+	if staging.IsUpdating(object, now) {
+		state := fmt.Sprintf("%s is restarting with a new PostgreSQL image", service.Ref)
+		return &Pending{Service: service, Application: app.Name, State: state, LastProgress: now, RecheckAfter: reactionTime}, nil
 	}
 	changed := apply.LastApplied(object)
 	if object.GetGeneration() <= 1 || changed.Before(since) {

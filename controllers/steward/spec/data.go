@@ -164,8 +164,13 @@ func CacheVolumes(app *v1alpha1.Application) (volumes [1 + FailoverInstances]Dat
 	return volumes
 }
 
-// DefaultDatabaseStorage is the disk size of a database if spec.database.storage is not set.
-const DefaultDatabaseStorage = "10Gi"
+// DatabaseStorage returns the disk size that a database, which may be nil, requests for each instance.
+func DatabaseStorage(database *v1alpha1.Database) string {
+	if database == nil || database.Storage == "" {
+		return "10Gi"
+	}
+	return database.Storage
+}
 
 // Persistent returns the data services that can store data and outlive the Application: the database, the queue, the
 // volume and the claims of the cache. It includes services that the spec does not configure.

@@ -70,7 +70,8 @@ func TestPlatformSample(t *testing.T) {
 			u := &unstructured.Unstructured{}
 			g.Expect(yaml.UnmarshalStrict([]byte(document), &u.Object)).To(Succeed())
 			if !controllers.Scheme().Recognizes(u.GroupVersionKind()) {
-				g.Expect(u.GetKind()).To(BeElementOf("Alertmanager", "Cluster", "Gateway", "ObjectStore", "Prometheus", "ServiceMonitor"))
+				g.Expect(u.GetKind()).To(BeElementOf(
+					"Alertmanager", "Cluster", "Gateway", "ObjectStore", "Prometheus", "ScheduledBackup", "ServiceMonitor"))
 				continue
 			}
 			// Avoid name conflicts with the other samples.

@@ -24,7 +24,7 @@ func TestRetain(t *testing.T) {
 	w := newWorld(t, alice).start()
 	w.Delete(w.app)
 	w.Gone(w.app)
-	w.Event(w.app, "Normal Retained", "kept Namespace "+w.box+" with its policies and quota")
+	w.Event(w.app, "Normal Retained", "kept Namespace "+w.box+" with its data, policies and quota")
 	for _, o := range []client.Object{
 		objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"),
 		objects.New("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"),

@@ -158,6 +158,11 @@ func (p *operatorProcess) send(ctx context.Context, e apiRequest) error {
 		return err
 	}
 	r := p.run
+	if r.randomFault != nil {
+		if mode := r.randomFault(e); mode != nil {
+			return mode.inject(ctx, p, e)
+		}
+	}
 	if r.recording {
 		r.requests[e.name]++
 		numbered := fmt.Sprintf("%s #%d", e.name, r.requests[e.name])

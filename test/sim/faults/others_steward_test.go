@@ -3,6 +3,7 @@ package faults
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -25,7 +26,7 @@ func (r *run) runJob(o *unstructured.Unstructured) {
 	if o.GetLabels()[steward.LabelDrillOf] != "" && !isJobFinished(o) {
 		r.runDrillJob(o)
 	}
-	if strings.HasSuffix(o.GetName(), "-db-image") && !isJobFinished(o) {
+	if imageCheckName.MatchString(o.GetName()) && !isJobFinished(o) {
 		r.runImageCheck(o)
 	}
 	if !strings.HasSuffix(o.GetName(), "-migration") || isJobFinished(o) {
@@ -55,10 +56,17 @@ func (r *run) runJob(o *unstructured.Unstructured) {
 	}
 }
 
-// runImageCheck simulates the Job that checks the PostgreSQL image before a major upgrade. The image for version 81
-// cannot be pulled.
+var imageCheckName = regexp.MustCompile(`-db[-.]image$`)
+
+// runImageCheck simulates the Job that tests a PostgreSQL image. The image for version 81 cannot be pulled, and
+// others_instances_test.go lists the digests that select other outcomes.
 func (r *run) runImageCheck(o *unstructured.Unstructured) {
-	if strings.Contains(imageOf(o), ":81") {
+	if strings.HasSuffix(imageOf(o), incompleteImage) {
+		failed := batchv1.JobCondition{Type: batchv1.JobFailed, Status: corev1.ConditionTrue}
+		r.world.SetTypedStatus(world.IDOf(o), &batchv1.JobStatus{Conditions: []batchv1.JobCondition{failed}})
+		return
+	}
+	if strings.Contains(imageOf(o), ":81") || strings.HasSuffix(imageOf(o), unpullableImage) {
 		labelled := map[string]string{batchv1.ControllerUidLabel: string(o.GetUID())}
 		r.addPod(o, "0", labelled, "{containerStatuses: [{name: postgres, state: {waiting: {reason: ErrImagePull}}}]}")
 		return
@@ -115,7 +123,11 @@ func (r *run) runCluster(o *unstructured.Unstructured) {
 		r.addPod(o, "1", map[string]string{"cnpg.io/cluster": o.GetName()},
 			"{containerStatuses: [{state: {waiting: {reason: ErrImagePull}}}]}")
 	default:
-		r.world.SetTypedStatus(world.IDOf(o), cluster.Healthy())
+		status := cluster.Healthy()
+		if r.hasCatalog() {
+			r.runInstances(o, cluster, status)
+		}
+		r.world.SetTypedStatus(world.IDOf(o), status)
 	}
 }
 

@@ -80,6 +80,8 @@ type run struct {
 	requests       map[string]int
 	readSinceWrite map[string]bool
 	delayed        []delayedRequest
+	// randomFault optionally chooses a fault for each request, or returns nil.
+	randomFault func(apiRequest) *faultMode
 	// writes and reads list the names of the operator's recorded requests.
 	writes, reads []string
 
@@ -223,6 +225,9 @@ func (r *run) reconcileDue() bool {
 		if id := world.IDOf(o); slices.Contains(reconciledKinds, id.Kind) && r.queue[id] == nil {
 			r.queue[id] = &queueEntry{seenRevision: -1}
 		}
+	}
+	if r.hasCatalog() && r.queue[stagingKey] == nil {
+		r.queue[stagingKey] = &queueEntry{seenRevision: -1}
 	}
 	for id, t := range r.queue {
 		if t.seenRevision < r.world.Revision || !t.requeueAt.IsZero() && !t.requeueAt.After(time.Now()) {

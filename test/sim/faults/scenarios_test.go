@@ -32,6 +32,6 @@ func allScenarios() []scenario {
 		backupRequestScenarios(), failoverScenarios(), fullDiskScenarios(), lastWALScenarios(), cutoverScenarios(),
 		incidentScenarios(), drillScenarios(), providerScenarios(), secretScenarios(), mountScenarios(),
 		prunedTeamScenarios(), silentLevelScenarios(), serverRolloutScenarios(), prunedSandboxScenarios(),
-		heldReleaseScenarios(), nameConflictScenarios(), adoptionScenarios(),
+		heldReleaseScenarios(), nameConflictScenarios(), adoptionScenarios(), imageUpdateScenarios(), firstImageScenarios(),
 	)
 }

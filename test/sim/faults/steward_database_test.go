@@ -3,6 +3,9 @@ package faults
 import (
 	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 )
 
@@ -29,7 +32,7 @@ func failoverScenarios() []scenario {
 
 // fullDiskScenarios cover a database that has stopped because its disk is full.
 func fullDiskScenarios() []scenario {
-	const claim = "PersistentVolumeClaim platform/shop-db-1"
+	const claim, slotCheck = "PersistentVolumeClaim platform/shop-db-1", "Job platform/shop-db-slots"
 	start := steps{
 		together(apply(namespacesYAML), apply(storeYAML)), applyApplication("shop", "database: {}"),
 		freezeStatus(databaseCluster),
@@ -44,6 +47,16 @@ func fullDiskScenarios() []scenario {
 		patch(shopApplication, "spec: {database: {storage: 20Gi}}"),
 		expectField(claim, "{.spec.resources.requests.storage}", "20Gi"),
 		unannotate(databaseCluster, cnpg.AnnotationLoop), expectReady(shopApplication), expectCreations(claim, 0),
+	}}, {name: "disk-full-of-wal", before: start, steps: steps{
+		patch(databaseCluster, "status: {phase: Not enough disk space, readyInstances: 0, instancesStatus: null}"),
+		withObject(slotCheck, func(r *run, job *unstructured.Unstructured) error {
+			r.addPod(job, "0", map[string]string{batchv1.ControllerUidLabel: string(job.GetUID())},
+				`{containerStatuses: [{name: postgres, state: {terminated: {exitCode: 0, message: "500 debezium\n"}}}]}`)
+			r.completeJob(job)
+			return nil
+		}),
+		expectMessage("DatabaseReady", "8000 MB of WAL, which PostgreSQL keeps for replication slot debezium"),
+		unannotate(databaseCluster, cnpg.AnnotationLoop), expectReady(shopApplication), expectAbsent(slotCheck),
 	}}}
 }
 

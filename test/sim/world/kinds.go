@@ -39,6 +39,7 @@ var served = []group{
 	{"argoproj.io/v1alpha1", "AppProject Application", false},
 	{"gateway.networking.k8s.io/v1", "HTTPRoute", false},
 	{"postgresql.cnpg.io/v1", "Cluster ScheduledBackup Backup Database", false},
+	{"postgresql.cnpg.io/v1", "ClusterImageCatalog", true},
 	{"databases.spotahome.com/v1", "RedisFailover", false},
 	{"keda.sh/v1alpha1", "ScaledObject", false},
 	{"barmancloud.cnpg.io/v1", "ObjectStore", false},

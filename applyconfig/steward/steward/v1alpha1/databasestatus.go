@@ -22,8 +22,7 @@ type DatabaseStatusApplyConfiguration struct {
 	PreviousArchive *string `json:"previousArchive,omitempty"`
 	// version is the PostgreSQL major version of the database's data.
 	Version *int32 `json:"version,omitempty"`
-	// image is the PostgreSQL image of the database. It is empty if the image comes from an image catalog. A restore of
-	// this archive uses the same image.
+	// image is the PostgreSQL image that the database's primary runs. A restore of this archive uses the same image.
 	Image *string `json:"image,omitempty"`
 	// maxConnections is the highest connection limit that the database used while it wrote to the archive. A restore of
 	// the archive needs at least this limit. It is omitted if the database only used the default.

@@ -109,7 +109,7 @@ func promote(app, original *steward.Application) {
 }
 
 func storageBytes(database *steward.Database) int64 {
-	return spec.QuantityBytes(cmp.Or(database.Storage, spec.DefaultDatabaseStorage))
+	return spec.QuantityBytes(spec.DatabaseStorage(database))
 }
 
 // Manifest is the manifest of a restored copy, without the status and the metadata that the cluster adds.

@@ -92,6 +92,39 @@ tests:
           - {labels: '{alertname="DatabaseRestarts",application="payments",namespace="shop",team="money",severity="warning"}', value: 1}
       - {expr: *firing, eval_time: 75m}
 
+  - name: of four replication slots, one has lost its consumer and retains more than a tenth of the volume
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_pg_replication_in_recovery{namespace="shop",pod="payments-db-1"}', values: 0x30}
+      - {series: 'cnpg_pg_replication_in_recovery{namespace="shop",pod="payments-db-2"}', values: 1x30}
+      - {series: 'cnpg_pg_replication_slots_active{namespace="shop",pod="payments-db-1",slot_name="abandoned"}', values: 0x30}
+      - {series: 'cnpg_pg_replication_slots_pg_wal_lsn_diff{namespace="shop",pod="payments-db-1",slot_name="abandoned"}', values: 9000000000x30}
+      - {series: 'cnpg_pg_replication_slots_active{namespace="shop",pod="payments-db-1",slot_name="importing"}', values: 1x30}
+      - {series: 'cnpg_pg_replication_slots_pg_wal_lsn_diff{namespace="shop",pod="payments-db-1",slot_name="importing"}', values: 9000000000x30}
+      - {series: 'cnpg_pg_replication_slots_active{namespace="shop",pod="payments-db-2",slot_name="importing"}', values: 0x30}
+      - {series: 'cnpg_pg_replication_slots_pg_wal_lsn_diff{namespace="shop",pod="payments-db-2",slot_name="importing"}', values: 9000000000x30}
+      - {series: 'cnpg_pg_replication_slots_active{namespace="shop",pod="payments-db-1",slot_name="recent"}', values: 0x30}
+      - {series: 'cnpg_pg_replication_slots_pg_wal_lsn_diff{namespace="shop",pod="payments-db-1",slot_name="recent"}', values: 1000x30}
+      - {series: 'cnpg_pg_replication_slots_active{namespace="shop",pod="payments-db-1",slot_name="_cnpg_payments_db_3"}', values: 0x30}
+      - {series: 'cnpg_pg_replication_slots_pg_wal_lsn_diff{namespace="shop",pod="payments-db-1",slot_name="_cnpg_payments_db_3"}', values: 9000000000x30}
+    promql_expr_test:
+      - expr: count by (alertname, slot_name, severity) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="DatabaseSlotInactive",slot_name="abandoned",severity="warning"}', value: 1}
+
+  - name: the oldest multixact ID of the database passes one billion
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_pg_database_xid_age{namespace="shop",pod="payments-db-1",datname="app"}', values: 200000000x50}
+      - {series: 'cnpg_pg_database_mxid_age{namespace="shop",pod="payments-db-1",datname="app"}', values: 900000000x19 1100000000x30}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 19m}
+      - expr: *firing
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="DatabaseTransactionIDOld",application="payments",namespace="shop",team="money",severity="warning"}', value: 1}
+
   - name: the only pod of the database is gone
     interval: 1m
     input_series:

@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/staging"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
@@ -146,7 +147,7 @@ func Summary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.DatabaseS
 		}
 		summary.MaxConnections = max(summary.MaxConnections, cluster.Spec.MaxConnections())
 		if !cnpg.IsUpgrading(cluster) {
-			summary.Image = cluster.Spec.ImageName
+			summary.Image = staging.RunningImage(cluster)
 		}
 		summary.Version = int32(cluster.Status.Data.MajorVersion)
 		summary.Restored = cmp.Or(cluster.Spec.RestoredFrom(), summary.Restored)

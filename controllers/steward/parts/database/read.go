@@ -9,15 +9,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/staging"
 )
 
 // CloudNativePG annotates a PVC as "initializing" until the bootstrap has filled it with data. No instance runs on the
@@ -45,6 +43,10 @@ type Facts struct {
 	// Upgrade describes a major upgrade that has not started yet. It is filled in only while the Application requests a
 	// newer PostgreSQL major version than the Cluster has.
 	Upgrade UpgradeFacts
+	// Pin is the first image of a database that has not started yet.
+	Pin Pin
+	// LimitRanges contains the namespace's resource limits. It is filled in only while the database needs a Job.
+	LimitRanges []corev1.LimitRangeItem
 	// Stores records which ObjectStores exist. It is filled in only for a database that was restored from a backup, or
 	// that is retained after its removal from the spec.
 	Stores Stores
@@ -54,14 +56,6 @@ type Facts struct {
 	Nodes int
 }
 
-// catalogSpec is the spec of a CloudNativePG ClusterImageCatalog.
-type catalogSpec struct {
-	Images []struct {
-		Major int    `json:"major"`
-		Image string `json:"image"`
-	} `json:"images"`
-}
-
 // Read loads the cluster state that the database needs into facts. It also updates snap with the backup ObjectStore to
 // use, and whether that ObjectStore exists.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
@@ -69,6 +63,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		return err
 	}
 	if err := readNodes(ctx, reader, app, snap, facts); err != nil {
+		return err
+	}
+	if err := readPin(ctx, reader, app, snap, facts); err != nil {
 		return err
 	}
 	if err := readUpgrade(ctx, reader, app, snap, facts); err != nil {
@@ -165,7 +162,7 @@ func readUpgrade(
 		return nil
 	}
 	if upgrade.Catalog != "" {
-		if err := readCatalog(ctx, reader, upgrade, &facts.Upgrade); err != nil {
+		if err := readCatalog(ctx, reader, snap, upgrade, &facts.Upgrade); err != nil {
 			return err
 		}
 	}
@@ -175,34 +172,26 @@ func readUpgrade(
 		return err
 	}
 	facts.Upgrade.Check, _ = snap.Owned(check).(*batchv1.Job)
-	facts.Upgrade.LimitRanges, err = reader.LimitRanges(ctx, app)
+	facts.LimitRanges, err = reader.LimitRanges(ctx, app)
 	return err
 }
 
 // readCatalog looks up the image for the new major version in the upgrade's ClusterImageCatalog, and stores the result
 // in facts.
-func readCatalog(ctx context.Context, reader *live.Reader, upgrade *Upgrade, facts *UpgradeFacts) error {
-	object := &unstructured.Unstructured{}
-	object.SetGroupVersionKind(kinds.ImageCatalog.GroupVersionKind)
-	switch err := reader.API.Get(ctx, client.ObjectKey{Name: upgrade.Catalog}, object); {
-	case apierrors.IsForbidden(err):
-		facts.CatalogHidden = true
-		return nil
-	case apierrors.IsNotFound(err), apply.NotServed(err):
-		return nil
-	case err != nil:
-		return fmt.Errorf("read %s: %w", kinds.ImageCatalog.Named(upgrade.Catalog), err)
-	}
-	var catalog *kinds.Object[catalogSpec, struct{}]
-	if err := live.Decode(object, &catalog); err != nil {
+func readCatalog(ctx context.Context, reader *live.Reader, snap *live.Snapshot, upgrade *Upgrade, facts *UpgradeFacts) error {
+	catalog, err := staging.ReadCatalog(ctx, reader.API, upgrade.Catalog)
+	if err != nil {
 		return err
 	}
-	for _, entry := range catalog.Spec.Images {
-		if entry.Major == upgrade.Major {
-			facts.CatalogImage = entry.Image
-		}
+	if snap.Database.Spec.ImageName == "" {
+		facts.CatalogHidden = catalog.Hidden
+		facts.CatalogImage = catalog.Images[upgrade.Major]
+		return nil
 	}
-	return nil
+	if offered, _ := catalog.Pinnable(upgrade.Major); offered != "" {
+		facts.CatalogImage, err = staging.StartingImage(ctx, reader, offered)
+	}
+	return err
 }
 
 // readBackupStore records in snap whether the ObjectStore named in the site settings exists in the Application's
@@ -242,7 +231,8 @@ func readFailedBootstrap(
 	return nil
 }
 
-// readDisks adds the Cluster's data PVCs to facts. It does nothing unless one of the disks is full.
+// readDisks reads the Cluster's data PVCs, and the Job that looks for replication slots. It does nothing unless one of
+// the disks is full.
 func readDisks(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if !hasFullDisk(app, snap) {
 		return nil
@@ -254,7 +244,11 @@ func readDisks(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 			facts.Disks = append(facts.Disks, Disk{Claim: claim})
 		}
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	facts.LimitRanges, err = reader.LimitRanges(ctx, app)
+	return cmp.Or(err, reader.Load(ctx, app, snap, slotCheckRef(app), reader.Cached, reader.API))
 }
 
 // listClaims lists the PVCs that are labeled with the Cluster's name. It queries the API server, because these PVCs are

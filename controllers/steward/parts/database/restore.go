@@ -81,18 +81,6 @@ func versionAdvice(app *v1alpha1.Application, cluster *cnpg.Cluster) string {
 		"spec.database.version to the original database's version. ", version)
 }
 
-// imageSource returns the Cluster spec from which to take the PostgreSQL image, which is normally the live spec. When a
-// lost database is restored from its own archive, the result names the image recorded in the Application's status
-// instead. That image may come from a registry mirror, and its collations match the data.
-func imageSource(app *v1alpha1.Application, snap *live.Snapshot) *cnpg.ClusterSpec {
-	restore := guard.DatabaseSource(app, snap)
-	last := app.Status.Database
-	if snap.Database == nil && restore != nil && last != nil && last.Archive == restore.Archive {
-		return &cnpg.ClusterSpec{ImageName: last.Image}
-	}
-	return &snap.ClusterOrEmpty().Spec
-}
-
 // checkRestore returns an error if a new Cluster that runs the given PostgreSQL major version cannot restore the
 // requested archive. The possible causes are a missing ObjectStore, a different major version, and a target time in the
 // future.

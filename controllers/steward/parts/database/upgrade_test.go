@@ -30,9 +30,9 @@ func TestImageCheckFitsTheLimitRanges(t *testing.T) {
 	f.Applied()
 	f.ClusterReports("{currentPrimary: a, pgDataImageInfo: {majorVersion: 17}}")
 	f.Edit("database: {version: '18'}")
-	f.Expect(f.Field(imageCheck, resources)).To(Equal("64Mi 64Mi"))
-	f.Facts.Database.Upgrade.LimitRanges = *objects.Parse[[]corev1.LimitRangeItem](t, "[{type: Container, min: {memory: 100Mi}}]")
-	f.Expect(f.Field(imageCheck, resources)).To(Equal("100Mi 100Mi"))
+	f.Expect(f.Field(imageCheck, resources)).To(Equal("256Mi 256Mi"))
+	f.Facts.Database.LimitRanges = *objects.Parse[[]corev1.LimitRangeItem](t, "[{type: Container, min: {memory: 300Mi}}]")
+	f.Expect(f.Field(imageCheck, resources)).To(Equal("300Mi 300Mi"))
 }
 
 func TestUpgradeWaitsForItsImage(t *testing.T) {

@@ -159,3 +159,28 @@ tests:
         eval_time: 65m
         exp_samples:
           - {labels: '{alertname="AppCostsUnknown",class="blind"}', value: 1}
+
+  - name: a PostgreSQL update is halted, and both operator pods report it
+    interval: 1m
+    input_series:
+      - {series: 'steward_database_image_state{job="terdut-operator-steward-metrics",instance="a",namespace="one",name="shop-db",state="Failed"}', values: 1x10}
+      - {series: 'steward_database_image_state{job="terdut-operator-steward-metrics",instance="b",namespace="one",name="shop-db",state="Failed"}', values: 1x10}
+      - {series: 'steward_database_image_state{job="terdut-operator-steward-metrics",instance="a",namespace="two",name="shop-db",state="Failed"}', values: 1x10}
+      - {series: 'steward_database_image_state{job="terdut-operator-steward-metrics",instance="a",namespace="three",name="shop-db",state="Halted"}', values: 1x10}
+      - {series: 'steward_database_image_state{job="terdut-operator-steward-metrics",instance="a",namespace="four",name="shop-db",state="Paused"}', values: 1x10}
+      - {series: 'steward_database_image_state{job="terdut-operator-steward-metrics",instance="a",namespace="five",name="shop-db",state="Queued"}', values: 1x10}
+    promql_expr_test:
+      - expr: count by (alertname, state) (ALERTS{alertname="DatabaseUpdatesStopped",alertstate="firing"})
+        eval_time: 4m
+    alert_rule_test:
+      - alertname: DatabaseUpdatesStopped
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, state: Failed}
+            exp_annotations:
+              summary: the PostgreSQL update has stopped in the state Failed for 2 of the databases
+              runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#databaseupdatesstopped
+          - exp_labels: {severity: warning, state: Halted}
+            exp_annotations:
+              summary: the PostgreSQL update has stopped in the state Halted for 1 of the databases
+              runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#databaseupdatesstopped
