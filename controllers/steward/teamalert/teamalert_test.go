@@ -142,7 +142,9 @@ func TestOurNamesAreReserved(t *testing.T) {
 	g := NewWithT(t)
 	// Applications were allowed to use these alert names before the operator began to use them, so they are not
 	// reserved.
-	laterNames := []string{"TerdutTeamCannotPage", "KeyBackupFailed"}
+	laterNames := []string{
+		"TerdutTeamCannotPage", "KeyBackupFailed", "DatabaseSlotInactive", "DatabaseTransactionIDOld", "DatabaseUpdatesStopped",
+	}
 	g.Expect(reservedNames).NotTo(ContainElement(BeElementOf(laterNames)))
 	for files, pattern := range map[string]string{
 		"../alerts/*.go": `\bname: "(\w+)", severity:`,

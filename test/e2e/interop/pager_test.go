@@ -4,6 +4,7 @@ package interop
 
 import (
 	"context"
+	"fmt"
 	"os/exec"
 	"regexp"
 	"strconv"
@@ -82,9 +83,15 @@ var _ = Describe("The on-call guides", Label(pager), Ordered, func() {
 	It("page after a prune of the team has been undone", func(ctx SpecContext) {
 		const teamID = "get terdutteam payments -n payments -o jsonpath={.status.teamID}"
 		before := cluster.Kubectl(ctx, teamID)
-		saved := cluster.Kubectl(ctx, "apply view-last-applied terdutteams,terdutescalationrules --all -n payments -o json")
+		var saved []string
+		for name := range strings.FieldsSeq(cluster.Kubectl(ctx, "get terdutteams,terdutescalationrules -o name -n payments")) {
+			fields := strings.SplitN(cluster.Kubectl(ctx, "get -o jsonpath={.kind},{.metadata.name},{.spec} -n payments", name), ",", 3)
+			saved = append(saved, fmt.Sprintf("apiVersion: terdut.ryuvia.com/v1alpha1\nkind: %s\nmetadata: {name: %s}\nspec: %s\n",
+				fields[0], fields[1], fields[2]))
+		}
+		Expect(saved).To(HaveLen(2))
 		cluster.Kubectl(ctx, "delete terdutteams,terdutescalationrules --all -n payments --timeout=1m")
-		cluster.Apply(ctx, "payments", saved)
+		cluster.Apply(ctx, "payments", strings.Join(saved, "---\n"))
 		cluster.Kubectl(ctx, "wait terdut --all -A --for=condition=Ready --timeout=2m")
 		Expect(cluster.Kubectl(ctx, teamID)).To(Equal(before))
 		fire(ctx, "AfterPrune", "namespace=payments", "severity=critical")

@@ -26,7 +26,9 @@ spec:
   postgresql:
     parameters:
       client_connection_check_interval: 5s
+      log_lock_waits: "on"
       shared_buffers: 128MB
+      temp_file_limit: 5120MB
   resources:
     limits:
       memory: 512Mi
@@ -571,6 +573,39 @@ spec:
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
       for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseSlotInactive
+      annotations:
+        description: PostgreSQL keeps all WAL that the slot's consumer has not read,
+          which is now more than a tenth of the volume. Restart the consumer, or ask
+          the platform team to drop the slot with pg_drop_replication_slot.
+        summary: replication slot {{ $labels.slot_name }} of database shop-db has
+          no consumer, and is filling the volume
+      expr: max by (slot_name) (cnpg_pg_replication_slots_pg_wal_lsn_diff{namespace="prod",pod=~"shop-db-[0-9]+",slot_name!~"_cnpg_.*"}
+        > 1073741824 and on (pod, slot_name) cnpg_pg_replication_slots_active{namespace="prod",pod=~"shop-db-[0-9]+",slot_name!~"_cnpg_.*"}
+        == 0 unless on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
+        == 1)
+      for: 15m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: DatabaseTransactionIDOld
+      annotations:
+        description: 'PostgreSQL rejects writes once all of them are used. Look for
+          what blocks the vacuum: a long transaction in pg_stat_activity, a prepared
+          one in pg_prepared_xacts, or a slot in pg_replication_slots.'
+        summary: database shop-db has used half of its transaction IDs since its last
+          complete vacuum
+      expr: max(cnpg_pg_database_xid_age{namespace="prod",pod=~"shop-db-[0-9]+"})
+        > 1e9 or max(cnpg_pg_database_mxid_age{namespace="prod",pod=~"shop-db-[0-9]+"})
+        > 1e9
+      for: 15m
       labels:
         application: shop
         namespace: prod

@@ -32,7 +32,9 @@ spec:
   postgresql:
     parameters:
       client_connection_check_interval: 5s
+      log_lock_waits: "on"
       shared_buffers: 128MB
+      temp_file_limit: 5120MB
   resources:
     limits:
       memory: 512Mi

@@ -162,10 +162,12 @@ spec:
   postgresql:
     parameters:
       client_connection_check_interval: 5s
+      log_lock_waits: "on"
       log_min_messages: log
       max_connections: "300"
       max_slot_wal_keep_size: 2560MB
       shared_buffers: 128MB
+      temp_file_limit: 5120MB
   resources:
     limits:
       memory: 512Mi
