@@ -53,7 +53,7 @@ spec:
     gatewayListener: infra/public/https
   notify:
     ntfyURL: http://ntfy.oncall.svc:8080
-    tokenSecretRef: {name: ntfy, key: token}
+    tokenSecretRef: {name: ntfy-login, key: token}
     repeatEvery: 15m
   bootstrap:
     firstUser: {username: alice, email: alice@example.com}
@@ -85,8 +85,8 @@ spec:
       - {name: NTFY_AUTH_DEFAULT_ACCESS, value: deny-all}
       - {name: NTFY_AUTH_ACCESS, value: "terdut:*:write-only,alice:alice:read-only"}
       - {name: NTFY_AUTH_FILE, value: /tmp/users.db} # ntfy fills this file from the other variables at each start
-      - {name: NTFY_AUTH_USERS, valueFrom: {secretKeyRef: {name: ntfy, key: users}}}
-      - {name: NTFY_AUTH_TOKENS, valueFrom: {secretKeyRef: {name: ntfy, key: tokens}}}
+      - {name: NTFY_AUTH_USERS, valueFrom: {secretKeyRef: {name: ntfy-login, key: users}}}
+      - {name: NTFY_AUTH_TOKENS, valueFrom: {secretKeyRef: {name: ntfy-login, key: tokens}}}
   observability:
     metrics: {enabled: false}
   route: {hostnames: [ntfy.example.com]}

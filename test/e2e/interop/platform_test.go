@@ -88,8 +88,7 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 
 	It("restores the backup in a drill, with the image of the catalog", func(ctx SpecContext) {
 		feeds.await(ctx, "RestoreVerified", "Ready")
-		Expect(cluster.Kubectl(ctx, "get clusters.postgresql.cnpg.io feeds-db -n payments -o jsonpath={.spec.imageCatalogRef.name}")).
-			To(Equal("postgresql-standard-trixie"))
+		Expect(feeds.image(ctx)).To(Equal(cluster.PostgresImageName(18) + " postgresql-standard-trixie <none> <none>"))
 	})
 
 	It("redirects an HTTPRoute and an Ingress to HTTPS, but no challenge", func(ctx SpecContext) {
