@@ -20,7 +20,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
-	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
 )
@@ -35,12 +34,12 @@ var _ = Describe("A PostgreSQL update", Label("image-updates"), Ordered, func() 
 	var (
 		shop = application{"images-c", "shop"} // development
 		blog = application{"images-b", "blog"} // standard, with standbys and backups
-		bank = application{"images-a", "bank"} // critical
-		wiki = application{"images-a", "wiki"} // standard, and paused once it is pinned
+		bank = application{"images-d", "bank"} // standard, and after blog by its namespace
+		wiki = application{"images-d", "wiki"} // standard, and paused once it is pinned
 		// major is the version of the local PostgreSQL, and current is the last good image.
 		major, current string
 	)
-	previousRelease := os.Getenv("PREVIOUS_RELEASE")
+	previousRelease := os.Getenv("PREVIOUS_OPERATOR")
 
 	// load loads a variant of the local PostgreSQL. If script is not empty, it runs whenever the server is started, but
 	// not in the image's test.
@@ -82,7 +81,7 @@ var _ = Describe("A PostgreSQL update", Label("image-updates"), Ordered, func() 
 		if previousRelease == "" {
 			install(ctx)
 		} else {
-			cluster.Load(ctx, operatorImageOf(ctx, previousRelease))
+			cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/operator:previous", previousRelease))
 			installPrevious(ctx)
 		}
 		for _, app := range []application{shop, blog, bank} {
@@ -92,7 +91,7 @@ var _ = Describe("A PostgreSQL update", Label("image-updates"), Ordered, func() 
 		const single = "highAvailability: false, backup: {enabled: false}"
 		create(ctx, shop, "development", single)
 		create(ctx, blog, "standard", "highAvailability: true")
-		create(ctx, bank, "critical", single)
+		create(ctx, bank, "standard", single)
 		create(ctx, wiki, "standard", single)
 		for _, app := range []application{shop, bank, wiki, blog} {
 			app.await(ctx, "Ready", "Ready")
@@ -272,14 +271,4 @@ func serverStarts(ctx context.Context, apps ...application) (starts []string) {
 		starts = append(starts, app.sql(ctx, "SELECT pg_postmaster_start_time()"))
 	}
 	return starts
-}
-
-// operatorImageOf builds the operator in another checkout of this repository.
-func operatorImageOf(ctx context.Context, checkout string) node.Image {
-	GinkgoHelper()
-	binary := filepath.Join(cluster.Dir, "previous-operator")
-	_, err := cluster.Run(exec.CommandContext(ctx, "go", "-C", checkout, "build", "-buildvcs=false",
-		"-ldflags=-s -w -linkmode=external -extldflags=-static", "-o", binary, "./cmd/terdut-operator"))
-	Expect(err).NotTo(HaveOccurred())
-	return cluster.ProgramImage("terdut-e2e.local/operator:previous", binary)
 }
