@@ -42,9 +42,8 @@ type Reconciler struct {
 	// Namespaces lists the watched namespaces. It is empty if the operator watches all of them.
 	Namespaces []string
 
-	// failingSince records since when every pass has had an error for a Cluster. The controller has a single queue key,
-	// so its passes never overlap.
-	failingSince map[types.UID]time.Time
+	// previous contains the databases of the last pass. The controller has a single queue key, so passes never overlap.
+	previous map[types.UID]*database
 }
 
 // SetupWithManager registers the controller. It has no watches, because each pass schedules the next one.
@@ -117,7 +116,7 @@ func (db *database) whyNotPinnable() State {
 		return UnreadableCatalog
 	case db.Spec.NeedsCatalogExtensions():
 		return CatalogExtensions
-	case cnpg.MajorOf(db.Status.Image) != db.Spec.Major():
+	case cnpg.MajorOf(db.Status.Image) != db.major:
 		return UnsupportedTag
 	case db.isPaused():
 		return PausedBeforePin
@@ -169,12 +168,12 @@ func (r *Reconciler) publish(ctx context.Context, db *database) error {
 
 // reportErrors logs the errors of a pass, and marks the databases whose errors persist as [Blocked].
 func (r *Reconciler) reportErrors(ctx context.Context, all []*database) {
-	failingSince := map[types.UID]time.Time{}
 	for _, db := range all {
 		if db.err == nil {
+			db.failingSince = time.Time{}
 			continue
 		}
-		failingSince[db.UID] = cmp.Or(r.failingSince[db.UID], r.Reader.Now())
+		db.failingSince = cmp.Or(db.failingSince, r.Reader.Now())
 		log := logf.FromContext(ctx).WithValues("cluster", client.ObjectKeyFromObject(db.object))
 		if !r.isBlocked(db) {
 			log.V(1).Info("retrying the image update", "cause", db.err.Error())
@@ -187,13 +186,11 @@ func (r *Reconciler) reportErrors(ctx context.Context, all []*database) {
 			log.Error(err, "record that the image update is blocked")
 		}
 	}
-	r.failingSince = failingSince
 }
 
 // isBlocked reports whether a database has had errors for so long that the others no longer wait for it.
 func (r *Reconciler) isBlocked(db *database) bool {
-	since, isFailing := r.failingSince[db.UID]
-	return db.err != nil && isFailing && r.Reader.Now().Sub(since) >= patience
+	return db.err != nil && !db.failingSince.IsZero() && r.Reader.Now().Sub(db.failingSince) >= patience
 }
 
 // isActive reports whether a database is expected to make progress within seconds.

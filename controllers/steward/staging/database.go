@@ -7,11 +7,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -30,6 +32,8 @@ type database struct {
 	*cnpg.Cluster
 	// object is the undecoded Cluster. It may be shared with the cache.
 	object *unstructured.Unstructured
+	// major is the PostgreSQL major version in the Cluster's spec.
+	major int
 	// app is the database's Application. If that has been deleted, app has only its namespace and name.
 	app *v1alpha1.Application
 	// catalog is the name of the catalog that the database refers to or follows, if any.
@@ -41,6 +45,8 @@ type database struct {
 	state State
 	// err is the first error of this pass. The pass does nothing more for the database after an error.
 	err error
+	// failingSince is the time since which every pass has had an error.
+	failingSince time.Time
 }
 
 // read returns the databases that staging is responsible for, in the order of their turns. It sends one request for
@@ -51,6 +57,7 @@ func (r *Reconciler) read(ctx context.Context) ([]*database, error) {
 		return nil, err
 	}
 	var all []*database
+	byUID := map[types.UID]*database{}
 	for i := range clusters {
 		object := &clusters[i]
 		hasProgress := annotation(object, AnnotationState) != "" || annotation(object, AnnotationUpdate) != ""
@@ -62,7 +69,9 @@ func (r *Reconciler) read(ctx context.Context) ([]*database, error) {
 			return nil, readErr
 		}
 		all = append(all, db)
+		byUID[db.UID] = db
 	}
+	r.previous = byUID
 	slices.SortFunc(all, func(a, b *database) int {
 		return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
@@ -75,9 +84,18 @@ func (r *Reconciler) readDatabase(ctx context.Context, object *unstructured.Unst
 		object: object,
 		app:    &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: object.GetNamespace(), Name: owner}},
 	}
-	appErr := r.Reader.Cached.Get(ctx, client.ObjectKeyFromObject(db.app), db.app, client.UnsafeDisableDeepCopy)
-	if err := errors.Join(client.IgnoreNotFound(appErr), live.Decode(object, &db.Cluster)); err != nil {
+	err := r.Reader.Cached.Get(ctx, client.ObjectKeyFromObject(db.app), db.app, client.UnsafeDisableDeepCopy)
+	if client.IgnoreNotFound(err) != nil {
 		return nil, err
+	}
+	if last := r.previous[object.GetUID()]; last != nil {
+		db.Cluster, db.major, db.failingSince = last.Cluster, last.major, last.failingSince
+	}
+	// Decoding every Cluster again would take half of the time of a pass.
+	if db.Cluster == nil || db.ResourceVersion != object.GetResourceVersion() {
+		if err = db.decode(); err != nil {
+			return nil, err
+		}
 	}
 	// The site's catalog replaces the one that the database has used so far. Omitting that setting changes nothing.
 	if own := cmp.Or(db.Spec.ImageCatalogRef.Name, FollowedCatalog(db.Cluster)); own != "" {
@@ -97,7 +115,7 @@ func (r *Reconciler) readCatalogs(ctx context.Context, all []*database) {
 		if _, isKnown := catalogs[db.catalog]; !isKnown {
 			catalogs[db.catalog], errs[db.catalog] = ReadCatalog(ctx, r.Reader.API, db.catalog)
 		}
-		db.wanted, db.obstacle = catalogs[db.catalog].Pinnable(db.Spec.Major())
+		db.wanted, db.obstacle = catalogs[db.catalog].Pinnable(db.major)
 		db.err = cmp.Or(db.err, errs[db.catalog])
 	}
 }
@@ -122,7 +140,7 @@ func (r *Reconciler) whyNotNow(ctx context.Context, db *database, source client.
 	switch {
 	case db.isPaused():
 		return Paused, nil
-	case cnpg.IsUpgrading(db.Cluster), requested > db.Spec.Major():
+	case cnpg.IsUpgrading(db.Cluster), requested > db.major:
 		return Upgrading, nil
 	case db.isHibernated(), db.app.Spec.Suspended && spec.Database(db.app).Managed:
 		return Suspended, nil
@@ -176,6 +194,11 @@ func (r *Reconciler) patch(ctx context.Context, db *database, pin string, annota
 		return err
 	}
 	db.object = changed
-	db.Cluster = nil
-	return live.Decode(changed, &db.Cluster)
+	return db.decode()
+}
+
+func (db *database) decode() error {
+	err := live.Decode(db.object, &db.Cluster)
+	db.major = db.Spec.Major()
+	return err
 }

@@ -247,7 +247,7 @@ var _ = Describe("A PostgreSQL update", Label("image-updates"), Ordered, func() 
 // and its state.
 func (a application) image(ctx context.Context) string {
 	GinkgoHelper()
-	command := exec.CommandContext(ctx, "sh", "-c", cluster.CodeBlock("docs/services/database.md", "Security releases", "custom-columns"))
+	command := exec.CommandContext(ctx, "sh", "-c", cluster.CodeBlock("services/database.md", "Security releases", "custom-columns"))
 	command.Env = append(os.Environ(), "PATH="+filepath.Dir(cluster.Program("kubectl"))+":"+os.Getenv("PATH"), "KUBECACHEDIR=/run/kubectl")
 	output, err := cluster.Run(command)
 	Expect(err).NotTo(HaveOccurred())

@@ -97,7 +97,7 @@ func TestFleetUpdate(t *testing.T) {
 			freezeStatus(broken), patch(broken, "status: {readyInstances: 0}"),
 			apply("{apiVersion: platform.steward.sh/v1alpha1, kind: Application, spec: {team: a, owner: b, database: {}}, "+
 				"metadata: {namespace: team-00, name: development-3, annotations: {platform.steward.sh/paused: 'true'}}}"),
-			freezeStatus(stuck), publishImage(newImage),
+			freezeStatus(stuck), freezeStatus(deleted), publishImage(newImage),
 		).do(r))
 
 		random := rand.New(rand.NewPCG(1, 2))
@@ -121,7 +121,6 @@ func TestFleetUpdate(t *testing.T) {
 		wanted := 10*namespaces - len([]string{broken, paused, stuck, rejected, deleted}) - held
 		for passes := 0; len(r.withImage(newImage)) < wanted; passes++ {
 			g.Expect(passes).To(BeNumerically("<", 100*namespaces), "only %d are updated", len(r.withImage(newImage)))
-			r.reconcile(stagingKey)
 			if !turnStart(r.find(deleted)).IsZero() {
 				must(remove(deleted).do(r))
 			}
@@ -145,6 +144,7 @@ func TestFleetUpdate(t *testing.T) {
 }
 
 func TestStagingAtRest(t *testing.T) {
+	t.Parallel()
 	for _, namespaces := range []int{1, 10} {
 		synctest.Test(t, func(t *testing.T) {
 			r := newFleet(t, namespaces)

@@ -174,6 +174,21 @@ rules:
     - patch
     - watch
   - apiGroups:
+    - rbac.authorization.k8s.io
+    resourceNames:
+    - tend-owner
+    resources:
+    - rolebindings
+    verbs:
+    - delete
+  - apiGroups:
+    - scheduling.k8s.io
+    resources:
+    - priorityclasses
+    verbs:
+    - list
+    - watch
+  - apiGroups:
     - tekton.dev
     resources:
     - pipelineruns
@@ -837,13 +852,6 @@ spec:
       messageExpression: >-
         'App ' + request.name + ' belongs to ' + variables.owner
         + '. Only its owner, members of spec.owner.group and App administrators can change or delete it'
-      reason: Forbidden
-    - expression: >-
-        request.operation != 'DELETE' || oldObject.spec.?deletionPolicy.orValue('Retain') == 'Delete'
-      message: >-
-        the App cannot be deleted while its deletion policy is Retain, because the sandbox would keep running without a
-        budget. To delete the sandbox and its data too, set spec.deletionPolicy to Delete. Otherwise, ask the platform
-        team to delete the App
       reason: Forbidden
     # An App that was stored by the original Tend operator has no classRef yet, so its class may be set once.
     - expression: >-
