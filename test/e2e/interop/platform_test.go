@@ -131,15 +131,15 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 			return cluster.Kubectl(ctx, "get secret terdut-operator-credentials -n oncall -o jsonpath={.data.key}") + " " +
 				cluster.Kubectl(ctx, "get secrets -n payments -l app.kubernetes.io/managed-by=terdut-operator -o jsonpath={..data.key}")
 		}
-		useDatabase := func(name string) {
-			cluster.Kubectl(ctx, `patch terdutserver terdut -n oncall --type=merge -p {"spec":{"database":{"cnpgClusterRef":{"database":`+name+`}}}}`)
+		useDatabase := func(fields string) {
+			cluster.Kubectl(ctx, `patch terdutserver terdut -n oncall --type=merge -p {"spec":{"database":{"cnpgClusterRef":{`+fields+`}}}}`)
 		}
 		before := keys()
 		cluster.Kubectl(ctx, "exec terdut-db-1 -n oncall -c postgres -- createdb --owner=app empty")
-		useDatabase(`"empty"`)
+		useDatabase(`"database":"empty","user":"app"`)
 		Eventually(ctx, func() []string { return strings.Fields(keys()) }).WithTimeout(3 * time.Minute).
 			ShouldNot(ContainElement(BeElementOf(strings.Fields(before))))
-		useDatabase("null")
+		useDatabase(`"database":null,"user":null`)
 		Eventually(ctx, keys).WithTimeout(3 * time.Minute).Should(Equal(before))
 		cluster.Kubectl(ctx, "wait terdut --all -A --for=condition=Ready --timeout=2m")
 	})
