@@ -88,6 +88,9 @@ func (u upgrade) onlyListedChangesHappen() {
 
 	for key, before := range u.stored.Cluster.ofKind(dataKinds...) {
 		writes := now[key].GetGeneration() - before.GetGeneration()
+		if isPinned(before, now[key]) {
+			writes-- // CloudNativePG accepts the pin only in a write of its own, which restarts nothing
+		}
 		u.Expect(writes).To(BeEquivalentTo(min(1, len(difference(before, now[key], "spec")))), key)
 	}
 	u.rollouts.Lock()

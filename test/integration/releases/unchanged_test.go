@@ -30,7 +30,8 @@ const leaving = "leaving"
 // on the team ID, because version 0.2 names a team's service account after that ID.
 func (u upgrade) isLeaving(row string) bool {
 	team := u.stored.Cluster["/registry/"+v1alpha1.Domain+"/terdutteams/payments/"+leaving]
-	isAccount := strings.Contains(row, fmt.Sprint("terdut-team-", field(team, "status", "teamID")))
+	isAccount := strings.Contains(row, fmt.Sprint("terdut-team-", field(team, "status", "teamID"))) ||
+		strings.Contains(row, "payments."+leaving+"-terdut-")
 	// The team itself stays, because its manifest does not say Delete.
 	return isAccount || (strings.Contains(row, leaving) && strings.Contains(row, "team_id:"))
 }
@@ -253,6 +254,11 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		}
 		return difference(before, after, "spec")
 	case "Cluster", "RabbitmqCluster", "RedisFailover":
+		if isPinned(before, after) {
+			before = before.DeepCopy()
+			unstructured.RemoveNestedField(before.Object, "spec", "imageCatalogRef")
+			u.Expect(unstructured.SetNestedField(before.Object, field(before, "status", "image"), "spec", "imageName")).To(Succeed())
+		}
 		return difference(before, after, identityOfData...)
 	}
 	if u.keptAnEdit(before.GetName()) && before.GetKind() == "Application" {
@@ -270,6 +276,11 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		}
 	}
 	return strings.Join(paths, ", ")
+}
+
+// isPinned reports whether the upgrade has replaced a Cluster's reference to an image catalog.
+func isPinned(before, after *unstructured.Unstructured) bool {
+	return field(before, "spec", "imageCatalogRef") != nil && field(after, "spec", "imageCatalogRef") == nil
 }
 
 // admittingCommands returns a stored NetworkPolicy as it should look after the upgrade. A cache's policy gains one
