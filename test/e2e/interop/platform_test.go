@@ -153,7 +153,8 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 
 		const topic = "ntfy.example.com/alice/raw?poll=1"
 		Expect(browse(ctx, "https://alice:"+password+"@"+topic)).To(MatchRegexp(`^\[critical\] TestAlert-feeds-\d{6}\n$`))
-		Expect(browse(ctx, "https://"+topic)).Error().To(MatchError(ContainSubstring("403")))
+		_, err := browse(ctx, "https://"+topic)
+		Expect(err).To(MatchError(ContainSubstring("403")))
 		team := &v1alpha1.TerdutTeam{}
 		Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: "payments", Name: "payments"}, team)).To(Succeed())
 		theTest := ConsistOf(And(HaveField("Title", HavePrefix("TestAlert-feeds-")), HaveField("TeamID", HaveValue(Equal(team.Status.TeamID)))))
