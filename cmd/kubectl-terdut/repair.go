@@ -32,8 +32,8 @@ func (p *plugin) repair() *cobra.Command {
 		Use: "repair APPLICATION --from COPY", ValidArgsFunction: p.completeKinds(resource.Application),
 		Short: "Compare a database with a restored copy, and bring back damaged rows",
 		Long: "Compare the database with a copy. With --where, restore the selected rows that are missing, together with the\n" +
-			"rows that refer to them. With --column, restore that column instead. Nothing is written without --apply.\n" +
-			"A repair is one transaction, never deletes a row, and can be repeated. The exit code is 2 if it skips rows.",
+			"rows that refer to them. With --column, restore columns instead. Nothing is written without --apply.\n" +
+			"A repair is one transaction, never deletes a row, and can be repeated. The exit code is 2 if damage may remain.",
 		Example: `  # Count the rows that differ from the copy
   kubectl terdut repair shop --from shop-dec20-1401
 
@@ -60,26 +60,33 @@ func (p *plugin) repair() *cobra.Command {
 	flags.StringVar(&options.from, "from", "", "Application with the copy of the database")
 	flags.StringVar(&options.Table, "table", "", "table to repair; without --where, list its keys that differ")
 	flags.StringVar(&options.Where, "where", "", "SQL condition that selects rows in the copy; true selects all")
-	flags.StringVar(&options.Column, "column", "", "column to restore in the selected rows")
-	flags.StringVar(&options.Wrong, "wrong", "", "SQL expression that the faulty UPDATE assigned; other values are kept")
-	flags.BoolVar(&options.overwrite, "overwrite", false, "restore the column in any case, which also undoes later changes")
+	flags.StringArrayVar(&options.Columns, "column", nil, "column to restore in the selected rows; can be repeated")
+	flags.StringArrayVar(&options.Wrong, "wrong", nil, "SQL expression that the faulty UPDATE assigned, once for each --column; other values are kept")
+	flags.BoolVar(&options.overwrite, "overwrite", false, "restore the columns in any case, which also undoes later changes")
+	flags.StringVar((*string)(&options.Triggers), "triggers", "", "fire or skip; --apply requires it if the repair could fire a trigger")
 	flags.BoolVar(&options.TrustIDs, "trust-ids", false, "repair even if IDs may have been reused for other rows")
 	flags.BoolVar(&options.Apply, "apply", false, "write the changes")
 	return cmd
 }
 
 func (o repairOptions) check() error {
+	hasColumns := len(o.Columns) > 0
+	hasWrong := len(o.Wrong) > 0
 	switch {
 	case o.from == "":
 		return errors.New("specify the copy with --from. To create one, see kubectl terdut restore --help")
-	case o.Where == "" && o.Request != repair.Request{Table: o.Table}:
+	case o.Where == "" && (hasColumns || hasWrong || o.Triggers != "" || o.TrustIDs || o.Apply):
 		return errors.New("a repair requires --where, such as --where 'id <= 5'. To select all rows, use --where true")
 	case o.Where != "" && o.Table == "":
 		return errors.New("specify the table that --where refers to with --table")
-	case o.Column == "" && (o.Wrong != "" || o.overwrite):
+	case !hasColumns && (hasWrong || o.overwrite):
 		return errors.New("specify the column to restore with --column")
-	case o.Column != "" && (o.Wrong != "") == o.overwrite:
+	case hasColumns && hasWrong == o.overwrite:
 		return errors.New("--column requires either --wrong with the faulty value, or --overwrite if that value was random")
+	case hasWrong && len(o.Wrong) != len(o.Columns):
+		return errors.New("give each --column its own --wrong, in the same order")
+	case !slices.Contains([]repair.TriggerMode{"", repair.FireTriggers, repair.SkipTriggers}, o.Triggers):
+		return fmt.Errorf("--triggers must be fire or skip, not %q", o.Triggers)
 	}
 	return nil
 }
@@ -103,6 +110,9 @@ func (p *plugin) runRepair(ctx context.Context, args []string, options repairOpt
 	}
 	p.warnBeforeRepair(ctx, apps[0], apps[1].Name)
 	databases := repair.Databases{TargetName: apps[0].Name, CopyName: apps[1].Name, Status: p.messages()}
+	// The cluster flags are added here, because the rest of the output contains the user's data, which must not change.
+	databases.Command = p.clusterFlags().AddTo(
+		fmt.Sprintf("kubectl terdut repair -n %s %s --from %s", apps[0].Namespace, apps[0].Name, apps[1].Name))
 	var err error
 	if databases.Target, err = primaries[0].Connect(ctx, p.api, p.access); err != nil {
 		return err
@@ -128,7 +138,7 @@ func (p *plugin) runRepair(ctx context.Context, args []string, options repairOpt
 	if err != nil {
 		return err
 	}
-	return p.print(result, len(result.Skips) > 0, func() { p.writeData(result.Text(options.Request, apps[0].Name)) })
+	return p.print(result, result.LeavesDamage(), func() { p.writeData(result.Text(options.Request, apps[0].Name)) })
 }
 
 // warnBeforeRepair warns if a migration is running, or if the user has probably swapped the two names.

@@ -33,7 +33,7 @@ INSERT INTO reports (post_id) VALUES (1), (1), (2);
 
 const deleteFirstUser = "DELETE FROM users WHERE id = 1"
 
-var firstUser = Request{Table: "users", Where: "id = 1"}
+var firstUser = Request{Table: "users", Where: "id = 1", Triggers: FireTriggers}
 
 func TestCascade(t *testing.T) {
 	in := newIncident(t, forum)
@@ -119,8 +119,8 @@ func TestChildrenThatCannotBeRelinked(t *testing.T) {
 		`-shares {"n": 8, "post_id": 1}`, `+shares {"n": 8, "post_id": null}`))
 }
 
-// trigger returns statements that create a row trigger with a function body.
-func trigger(name, when, body string) string {
+// createTrigger returns statements that create a row trigger with a function body.
+func createTrigger(name, when, body string) string {
 	return "CREATE FUNCTION " + name + "() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN " + body + "; RETURN NEW; END $$;" +
 		"CREATE TRIGGER " + name + " " + when + " FOR EACH ROW EXECUTE FUNCTION " + name + "();"
 }
@@ -128,7 +128,7 @@ func trigger(name, when, body string) string {
 func TestCountersMaintainedByTriggers(t *testing.T) {
 	in := newIncident(t, forum+`ALTER TABLE posts ADD comments int;
 		UPDATE posts SET comments = (SELECT count(*) FROM comments WHERE post_id = posts.id);`+
-		trigger("count_comments", "AFTER INSERT OR DELETE ON comments", `
+		createTrigger("count_comments", "AFTER INSERT OR DELETE ON comments", `
 			UPDATE posts SET comments = comments + 1 WHERE id = NEW.post_id;
 			UPDATE posts SET comments = comments - 1 WHERE id = OLD.post_id`))
 	in.damage(deleteFirstUser)
@@ -139,7 +139,7 @@ func TestCountersMaintainedByTriggers(t *testing.T) {
 
 func TestOutboxAndApplicationCounters(t *testing.T) {
 	in := newIncident(t, forum+"CREATE TABLE outbox (post_id int); CREATE TABLE totals AS SELECT 5 AS posts;"+
-		trigger("publish", "AFTER INSERT ON posts", "INSERT INTO outbox VALUES (NEW.id)"))
+		createTrigger("publish", "AFTER INSERT ON posts", "INSERT INTO outbox VALUES (NEW.id)"))
 	in.damage(deleteFirstUser + "; UPDATE totals SET posts = posts - 1")
 	result := in.repair(firstUser)
 	in.Expect(result).To(haveNote("outbox", "inserted 1 row"))
@@ -156,16 +156,16 @@ func TestTriggersThatInterfere(t *testing.T) {
 		{"BEFORE INSERT ON comments", "NEW.id = NEW.id + 100; NEW.reply_to = NULL", "comments"},
 		{"BEFORE UPDATE ON reports", "NEW.post_id = 3", "reports"},
 	} {
-		in.exec(in.live, trigger("interfere", c.when, c.body))
+		in.exec(in.live, createTrigger("interfere", c.when, c.body))
 		in.Expect(in.refused(firstUser)).To(containAll("nothing was written", "trigger", c.table))
 		in.exec(in.live, "DROP FUNCTION interfere CASCADE")
 	}
-	in.exec(in.live, trigger("initialize", "BEFORE INSERT ON posts", "NEW.score = 0"))
+	in.exec(in.live, createTrigger("initialize", "BEFORE INSERT ON posts", "NEW.score = 0"))
 	in.repair(firstUser)
 	in.expectExact()
 
 	in.damage(deleteFirstUser)
-	in.exec(in.live, trigger("insist", "BEFORE UPDATE ON posts", "NEW.score = 0"))
+	in.exec(in.live, createTrigger("insist", "BEFORE UPDATE ON posts", "NEW.score = 0"))
 	in.Expect(in.repair(firstUser)).To(haveNote("posts", "replaced", "score"))
 }
 
@@ -284,14 +284,14 @@ func TestRenumberedKeys(t *testing.T) {
 	in := newIncident(t, "CREATE TABLE a (id int PRIMARY KEY, n int); INSERT INTO a VALUES (1, 1), (2, 2)")
 	in.damage("UPDATE a SET id = 3 WHERE id = 2; UPDATE a SET id = 2 WHERE id = 1")
 	in.Expect(in.run(Request{Table: "a", Where: "true"})).To(haveNote("selected", "(id)=(2)"))
-	in.Expect(in.refused(Request{Table: "a", Where: "true", Column: "id", Wrong: "id + 1"})).To(containAll("key", cutoverGuide))
+	in.Expect(in.refused(Request{Table: "a", Where: "true", Columns: []string{"id"}, Wrong: []string{"id + 1"}})).To(containAll("key", cutoverGuide))
 }
 
 func TestWrongUpdateThenServiceWrites(t *testing.T) {
 	in := newIncident(t, forum)
 	in.damage("UPDATE posts SET score = 0")
 	in.serve("UPDATE posts SET score = 7 WHERE id = 2; UPDATE posts SET score = 0 WHERE id = 3; DELETE FROM users WHERE id = 5")
-	result := in.repair(Request{Table: "posts", Where: "true", Column: "score", Wrong: "0"})
+	result := in.repair(Request{Table: "posts", Where: "true", Columns: []string{"score"}, Wrong: []string{"0"}})
 	in.Expect(result).To(And(HaveField("Matched", int64(5)), HaveField("Missing", int64(1)), haveNote("on purpose", "--wrong")))
 	in.Expect(result.Skips).To(ConsistOf(And(skipped("posts", "score", "(2)"), HaveField("Example", "'7'"))))
 	in.Expect(in.differences()).To(ConsistOf(HavePrefix(`+posts {"id": 3, "score": 10`), HavePrefix(`-posts {"id": 3, "score": 0`)))
@@ -302,9 +302,9 @@ func TestColumnWithConstraints(t *testing.T) {
 	in.damage("UPDATE users SET email = ''; UPDATE reports SET post_id = 3")
 	in.exec(in.live, "INSERT INTO users (email) VALUES ('2@example.com'); DELETE FROM posts WHERE id = 2; "+
 		"INSERT INTO users (email) VALUES ('3@example.com')")
-	in.Expect(in.repair(Request{Table: "users", Where: "true", Column: "email", Wrong: "''"}).Skips).
+	in.Expect(in.repair(Request{Table: "users", Where: "true", Columns: []string{"email"}, Wrong: []string{"''"}}).Skips).
 		To(ConsistOf(skipped("users", "users_email", "(3)")))
-	in.Expect(in.repair(Request{Table: "reports", Where: "true", Column: "post_id", Wrong: "3"}).Skips).
+	in.Expect(in.repair(Request{Table: "reports", Where: "true", Columns: []string{"post_id"}, Wrong: []string{"3"}}).Skips).
 		To(ConsistOf(skipped("reports", "posts is gone", "(3)")))
 	in.Expect(in.query(in.live, "SELECT post_id::text FROM reports ORDER BY id")).To(Equal([]string{"1", "1", "3"}))
 }

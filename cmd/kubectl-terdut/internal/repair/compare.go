@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/jackc/pgx/v5"
 )
@@ -16,6 +17,8 @@ const maxKeys = 1000
 type Comparison struct {
 	// Tables omits the tables whose rows are equal.
 	Tables []Difference `json:"tables"`
+	// Complete is false if some tables, columns or large objects were not compared.
+	Complete bool `json:"complete"`
 	// Notes describes the differences between the schemas, and the limits of the comparison.
 	Notes []string `json:"notes,omitempty"`
 }
@@ -41,7 +44,8 @@ func (r *Rows) add(key []byte, limit int) {
 	}
 }
 
-// Compare compares all tables. If a table is named, it compares only that table, and lists the keys that differ.
+// Compare compares all tables. If a table is named, it compares only that table and those that inherit from it, and
+// lists the keys that differ.
 func (d Databases) Compare(ctx context.Context, tableName string) (*Comparison, error) {
 	defer d.Status.Clear()
 	s := d.open(ctx)
@@ -49,15 +53,20 @@ func (d Databases) Compare(ctx context.Context, tableName string) (*Comparison, 
 	limit := 0
 	if tableName != "" {
 		t, _ := s.find(tableName)
-		tables = []*table{t}
+		if s.err != nil {
+			return nil, explain(s.err)
+		}
+		tables = s.withHeirs(t)
 		limit = maxKeys
 	}
-	result := &Comparison{Tables: []Difference{}}
-	for _, t := range tables {
-		if s.err != nil || !s.noteSchema(t) {
-			continue
-		}
-		found := s.compare(t, limit)
+	compared := slices.DeleteFunc(slices.Clone(tables), func(t *table) bool { return !s.noteSchema(t) })
+	if tableName == "" || slices.ContainsFunc(compared, func(t *table) bool { return len(t.objectColumns()) > 0 }) {
+		s.noteLargeObjects()
+	}
+	// Each note so far describes something that is not compared.
+	result := &Comparison{Tables: []Difference{}, Complete: len(s.notes) == 0}
+	for _, t := range compared {
+		found := s.compare(t, t.shared, limit)
 		if found.Missing.Count+found.Changed.Count+found.New.Count == 0 {
 			continue
 		}
@@ -77,9 +86,14 @@ func (s *session) noteSchema(t *table) bool {
 		s.note("Table %s is missing from %s.", t.name, s.TargetName)
 	case t.copy == nil:
 		s.note("Table %s is new in %s.", t.name, s.TargetName)
-	case !t.target.IsReadable || !t.copy.IsReadable:
-		s.note("Table %s was not compared, because privileges or row-level security hide its rows.", t.name)
+	case t.obstacle() != "":
+		s.note("Table %s was not compared, because %s.", t.name, t.obstacle())
 	default:
+		for _, p := range t.copy.partitions {
+			if p.IsEmptyUnlogged {
+				s.note("Partition %s is unlogged, so the copy lacks its rows, and lost rows cannot be found.", p.display())
+			}
+		}
 		for _, n := range t.dropped {
 			s.note("Column %s.%s is missing from %s.", t.name, n.display(), s.TargetName)
 		}
@@ -87,21 +101,34 @@ func (s *session) noteSchema(t *table) bool {
 			s.note("Column %s.%s is new in %s.", t.name, n.display(), s.TargetName)
 		}
 		for _, n := range t.retyped {
-			s.note("Column %s.%s was retyped from %s to %s.", t.name, n.display(), t.copy.column(n).Type, t.target.column(n).Type)
+			s.note("Column %s.%s was retyped from %s to %s, so its values were not compared.",
+				t.name, n.display(), t.copy.column(n).Type, t.target.column(n).Type)
 		}
 		return true
 	}
 	return false
 }
 
-// compare merges two sorted streams of keys and row hashes, and keeps up to limit keys of each kind of difference.
-func (s *session) compare(t *table, limit int) Difference {
+func (s *session) noteLargeObjects() {
+	if value[bool](s, s.Copy, "SELECT EXISTS (SELECT FROM pg_largeobject_metadata)") {
+		s.note("Large objects were not compared.")
+	}
+}
+
+// objectColumns returns the columns that can refer to a large object.
+func (t *table) objectColumns() names {
+	return t.shared.where(func(n name) bool { return t.copy.column(n).BaseType == "oid" })
+}
+
+// compare merges two sorted streams of keys and hashes of the columns. It keeps up to limit keys of each kind of
+// difference.
+func (s *session) compare(t *table, columns names, limit int) Difference {
 	found := Difference{Table: t.name}
 	if s.err != nil {
 		return found
 	}
 	s.progress("comparing %s", t.name)
-	hash := fmt.Sprintf("hashtextextended(%s, 0)", t.shared.text("l"))
+	hash := fmt.Sprintf("hashtextextended(%s, 0)", columns.text("l"))
 	key := t.key.text("l")
 	if len(t.key) == 0 {
 		key = hash + "::text"

@@ -161,7 +161,10 @@ func (in *incident) expectExact() {
 }
 
 func (in *incident) databases() Databases {
-	return Databases{Target: in.live, Copy: in.copy, TargetName: "shop", CopyName: "shop-dec20-1401", Status: terminal.New(io.Discard)}
+	return Databases{
+		Target: in.live, Copy: in.copy, TargetName: "shop", CopyName: "shop-dec20-1401", Status: terminal.New(io.Discard),
+		Command: "kubectl terdut repair -n payments shop --from shop-dec20-1401",
+	}
 }
 
 func (in *incident) compare(table string) *Comparison {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/jackc/pgx/v5"
@@ -18,63 +17,45 @@ const largeRepair = 100_000
 type Request struct {
 	// Where is an SQL expression that selects rows of Table in the copy.
 	Table, Where string
-	// Column is restored in the selected rows. If it is empty, the missing rows are restored with their children.
-	Column string
-	// Wrong is an SQL expression for the faulty value of Column. If it is empty, every value is overwritten.
-	Wrong string
+	// Columns are restored in the selected rows. Without columns, the missing rows are restored with their children.
+	Columns []string
+	// Wrong has an SQL expression for the faulty value of each column. If it is empty, every value is overwritten.
+	Wrong []string
+	// Triggers must be set to apply a repair that could fire a trigger.
+	Triggers TriggerMode
 	// TrustIDs skips the check for reused IDs.
 	TrustIDs bool
 	// Apply writes the changes. Without it, the repair is a preview.
 	Apply bool
 }
 
-// Result describes what a repair has written, or what a preview would write.
-type Result struct {
-	Applied bool `json:"applied"`
-	// Matched is the number of rows that the condition selects in the copy. Missing counts those that the target lacks.
-	Matched int64    `json:"matched"`
-	Missing int64    `json:"missing"`
-	Tables  []Change `json:"tables"`
-	Skips   []Skip   `json:"skips,omitempty"`
-	Notes   []string `json:"notes,omitempty"`
-}
-
-// Change counts the rows of one table.
-type Change struct {
-	Table    string `json:"table"`
-	Inserted int64  `json:"inserted"`
-	Relinked int64  `json:"relinked"`
-	Updated  int64  `json:"updated"`
-	Skipped  int64  `json:"skipped"`
-}
-
-// Skip describes the rows of a table that were not repaired for one reason. Without a key, a row is listed in full.
-type Skip struct {
-	Table  string `json:"table"`
-	Reason string `json:"reason"`
-	// Example is a value that caused one of the rows to be skipped. It may be empty.
-	Example string `json:"example,omitempty"`
-	Rows
-}
+func (r Request) restoresRows() bool { return len(r.Columns) == 0 }
 
 // repairer is the state of one repair.
 type repairer struct {
 	*session
 	Request
-	// root is the selected table, and column is the column to restore, if any.
-	root   *table
-	column name
+	// roots lists the selected table and the tables that inherit from it. columns lists the columns to restore, if any.
+	roots   []*table
+	columns names
+	// selectsAll is true if the condition matches every row of the selected table.
+	selectsAll bool
 	// staged lists the tables that have temporary tables in the target.
 	staged []*table
-	result Result
+	// overtaken lists the tables in which rows were skipped while they were written.
+	overtaken []*table
+	// triggers lists the triggers that the writes could fire.
+	triggers []trigger
+	effects  map[*table]*effect
+	result   Result
 }
 
 // Repair plans a repair in temporary tables, and writes it if the request says so. It uses a single transaction in the
 // target, so an error or a lost connection leaves either all changes or none.
 func (d Databases) Repair(ctx context.Context, request Request) (*Result, error) {
 	defer d.Status.Clear()
-	r := &repairer{session: d.open(ctx), Request: request}
-	source := r.resolve()
+	r := &repairer{session: d.open(ctx), Request: request, effects: map[*table]*effect{}}
+	r.resolve()
 	if r.err != nil {
 		return nil, explain(r.err)
 	}
@@ -84,99 +65,85 @@ func (d Databases) Repair(ctx context.Context, request Request) (*Result, error)
 	}
 	r.exec(r.Copy, "BEGIN ISOLATION LEVEL REPEATABLE READ")
 	r.exec(r.Target, "BEGIN ISOLATION LEVEL READ COMMITTED")
-	if r.column == "" {
-		r.planRows(source)
-	} else {
-		r.planColumn(source)
-	}
-	r.skipConflicts()
-	r.tally()
-	r.checkIDs()
-	r.checkSequences()
-	r.noteRisks()
+	r.plan()
 	if r.Apply {
 		r.write()
-		r.tally()
 	}
 	if r.err != nil {
 		return nil, fmt.Errorf("nothing was written: %w", explain(r.err))
 	}
-	if r.Apply {
-		// An interruption at this point would only make the outcome unknown.
-		if _, err := r.Target.Exec(context.WithoutCancel(ctx), "COMMIT"); err != nil {
-			return nil, fmt.Errorf("the commit was not confirmed, so either everything or nothing was written. "+
-				"It is safe to repeat the command: %w", err)
-		}
+	if !r.Apply {
+		r.noteEffects()
+		return r.finish(), nil
 	}
-	r.result.Applied = r.Apply
-	r.result.Notes = r.notes
-	return &r.result, nil
+	// An interruption at this point would only make the outcome unknown.
+	if _, err := r.Target.Exec(context.WithoutCancel(ctx), "COMMIT"); err != nil {
+		return nil, fmt.Errorf("the commit was not confirmed, so either everything or nothing was written. "+
+			"It is safe to repeat the command: %w", err)
+	}
+	r.checkEffects()
+	return r.finish(), nil
 }
 
-// tally counts the staged rows into the result.
-func (r *repairer) tally() {
-	r.result.Tables = []Change{}
-	r.result.Skips = nil
-	for _, t := range r.staged {
-		skipped := fmt.Sprintf("(TABLE %s UNION ALL TABLE %s) s WHERE NOT %s", t.rows, t.links, isActive)
-		t.active = value[int64](r.session, r.Target, "SELECT count(*) FROM %s s WHERE %s", t.rows, isActive)
-		const countRows = "SELECT count(DISTINCT " + originColumn + ") FROM %s"
-		change := Change{
-			Table:    t.name,
-			Relinked: value[int64](r.session, r.Target, countRows, t.links+" s WHERE "+isActive),
-			Skipped:  value[int64](r.session, r.Target, countRows, skipped),
+// plan determines what to write and what remains damaged. It writes only temporary tables.
+func (r *repairer) plan() {
+	if r.restoresRows() {
+		r.planRows()
+	} else {
+		for _, t := range r.roots {
+			r.planColumns(t)
 		}
-		if r.column == "" {
-			change.Inserted = t.active
-		} else {
-			change.Updated = t.active
-		}
-		t.isWritten = t.active+change.Relinked > 0
-		if t.isWritten || change.Skipped > 0 {
-			r.result.Tables = append(r.result.Tables, change)
-		}
-		key := t.key
-		if len(key) == 0 {
-			key = t.shared
-		}
-		r.result.Skips = append(r.result.Skips, collect(r.session, r.Target, pgx.RowToStructByPos[Skip], `
-			SELECT %s, reason, coalesce(min(example), ''), count(*), array_agg(key ORDER BY n) FILTER (WHERE n <= %d)
-			FROM (SELECT %s AS reason, left(%s, 200) AS example, left(%s, 200) AS key,
-				row_number() OVER (PARTITION BY %[3]s ORDER BY %[7]s) n FROM %[6]s) skipped
-			GROUP BY reason ORDER BY reason`,
-			literal(t.name), maxKeys, skipColumn, exampleColumn, key.text("s"), skipped, originColumn)...)
 	}
+	r.skipConflicts()
+	for _, t := range r.staged {
+		r.tally(t)
+	}
+	r.checkIDs()
+	r.checkSequences()
+	r.findTriggers()
+	if r.restoresRows() {
+		r.survey()
+	}
+	for _, t := range r.staged {
+		r.reportLargeObjects(t)
+	}
+	r.predictEffects()
+	r.noteRisks()
 }
 
 // noteRisks notes what the user should know before applying the repair, and what the repair cannot know.
 func (r *repairer) noteRisks() {
+	var written int64
 	for _, t := range r.staged {
-		if t.isWritten && len(t.target.Triggers) > 0 {
-			r.note("%s: these triggers can fire: %s.", t.name, names(slices.Sorted(slices.Values(t.target.Triggers))).display())
-		}
-		if t.active > 0 && r.column == "" && len(t.added) > 0 {
+		written += t.change.Inserted + t.change.Relinked + t.change.Updated
+		if t.change.Inserted > 0 && len(t.added) > 0 {
 			r.note("%s: the copy lacks these columns, which get their defaults: %s.", t.name, t.added.display())
 		}
-		if t.active > 0 && r.column == "" && len(t.dropped) > 0 {
+		if t.change.Inserted > 0 && len(t.dropped) > 0 {
 			r.note("%s: these columns no longer exist, so their values are omitted: %s.", t.name, t.dropped.display())
 		}
 	}
-	if total := r.result.total(); total.Inserted+total.Relinked+total.Updated > largeRepair {
+	if written > largeRepair {
 		r.note("A repair of this size can block the service's writes until it ends. Consider splitting --where into ranges.")
 	}
+	r.noteUndeclaredReferences()
 	switch {
-	case r.column == "":
+	case r.restoresRows():
 		r.note("A row that was deleted on purpose also returns if it matches --where.")
-	case r.Wrong == "":
-		r.note("--overwrite also undoes the service's later changes. Rows that are newer than the copy are not repaired.")
+	case len(r.Wrong) == 0:
+		r.note("--overwrite also undoes the service's later changes.")
 	default:
-		r.note("A value that was set on purpose is also undone if it equals --wrong. Rows that are newer than the copy " +
-			"are not repaired.")
+		r.note("A value that was set on purpose is also undone if it equals --wrong.")
 	}
-	r.note("Reused IDs cannot always be detected.")
+	unseen := "other columns"
+	if r.restoresRows() {
+		unseen = "tables without foreign keys, the service's own counters"
+	}
+	r.note("Damage cannot always be detected in %s, rows that are newer than the copy, and reused IDs.", unseen)
 }
 
-// explain adds PostgreSQL's details and the next step to an error of the server.
+// explain adds the next step to an error of the server. It omits PostgreSQL's details unless they contain only a foreign
+// key, because they can quote a whole row.
 func explain(err error) error {
 	var cause *pgconn.PgError
 	if !errors.As(err, &cause) {
@@ -187,11 +154,17 @@ func explain(err error) error {
 	case cause.Code == "55P03" || class == "40":
 		advice = "Another transaction, such as a migration, holds a lock. Repeat the command when it has ended."
 	case class == "23":
-		advice = "If the service has just changed the data, repeat the command. Otherwise exclude the row with --where, " +
-			"or disable the trigger that writes it."
+		advice = "If the service has just changed the data, repeat the command. If a trigger wrote the row, use " +
+			"--triggers=skip. Otherwise exclude the row with --where."
+	case cause.Code == "42501":
+		// PostgreSQL's hint would advise switching off row-level security.
+		advice = ""
 	}
-	if more := strings.TrimSpace(cause.Detail + " " + advice); more != "" {
-		return fmt.Errorf("%w. %s", err, more)
+	if cause.Code == "23503" {
+		advice = oneLine(cause.Detail) + " " + advice
+	}
+	if advice = strings.TrimSpace(advice); advice != "" {
+		return fmt.Errorf("%w. %s", err, advice)
 	}
 	return err
 }

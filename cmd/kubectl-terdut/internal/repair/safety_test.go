@@ -13,24 +13,24 @@ func TestBadInput(t *testing.T) {
 	in := newIncident(t, forum+`CREATE FUNCTION purge() RETURNS bool LANGUAGE sql AS 'DELETE FROM views; SELECT true';
 		ALTER TABLE posts ADD half float8 GENERATED ALWAYS AS (score / 2) STORED`)
 	in.damage(deleteFirstUser + "; DROP TABLE reports")
-	for request, want := range map[Request]string{
-		{Table: "user", Where: "true"}:                                        `no table "user"`,
-		{Table: "users; DROP TABLE views", Where: "true"}:                     "no table",
-		{Table: "reports", Where: "true"}:                                     tableGuide,
-		{Table: "users", Where: "true", Column: "email = ''"}:                 "Choose from: id, email",
-		{Table: "posts", Where: "true", Column: "half"}:                       "generated",
-		{Table: "users", Where: "name = 1"}:                                   "--where",
-		{Table: "users", Where: "id = 1; DELETE FROM views"}:                  "--where",
-		{Table: "users", Where: "false) OR (true"}:                            "--where",
-		{Table: "users", Where: "true) TO STDOUT; COMMIT; DELETE FROM views"}: "--where",
-		{Table: "users", Where: "id"}:                                         "boolean",
-		{Table: "users", Where: "purge()"}:                                    "read-only",
-		{Table: "users", Where: "nextval('users_id_seq') > 0"}:                "read-only",
-		{Table: "users", Where: "1 / (id - 3) = 0"}:                           "division by zero",
-		{Table: "users", Where: "true", Column: "email", Wrong: "'a', 'b'"}:   "--wrong",
-		{Table: "users", Where: "true", Column: "email", Wrong: "purge()"}:    "read-only",
+	for request, want := range map[*Request]string{
+		{Table: "user", Where: "true"}:                                                           `no table "user"`,
+		{Table: "users; DROP TABLE views", Where: "true"}:                                        "no table",
+		{Table: "reports", Where: "true"}:                                                        tableGuide,
+		{Table: "users", Where: "true", Columns: []string{"email = ''"}}:                         "Choose from: id, email",
+		{Table: "posts", Where: "true", Columns: []string{"half"}}:                               "generated",
+		{Table: "users", Where: "name = 1"}:                                                      "--where",
+		{Table: "users", Where: "id = 1; DELETE FROM views"}:                                     "--where",
+		{Table: "users", Where: "false) OR (true"}:                                               "--where",
+		{Table: "users", Where: "true) TO STDOUT; COMMIT; DELETE FROM views"}:                    "--where",
+		{Table: "users", Where: "id"}:                                                            "boolean",
+		{Table: "users", Where: "purge()"}:                                                       "read-only",
+		{Table: "users", Where: "nextval('users_id_seq') > 0"}:                                   "read-only",
+		{Table: "users", Where: "1 / (id - 3) = 0"}:                                              "division by zero",
+		{Table: "users", Where: "true", Columns: []string{"email"}, Wrong: []string{"'a', 'b'"}}: "--wrong",
+		{Table: "users", Where: "true", Columns: []string{"email"}, Wrong: []string{"purge()"}}:  "read-only",
 	} {
-		in.Expect(in.refused(request)).To(ContainSubstring(want), "%+v", request)
+		in.Expect(in.refused(*request)).To(ContainSubstring(want), "%+v", request)
 	}
 }
 
@@ -104,7 +104,7 @@ func TestConcurrentWritesWin(t *testing.T) {
 	}{
 		{
 			"UPDATE posts SET score = 0", "UPDATE posts SET score = 7 WHERE id = 2",
-			Request{Table: "posts", Where: "true", Column: "score", Wrong: "0"},
+			Request{Table: "posts", Where: "true", Columns: []string{"score"}, Wrong: []string{"0"}},
 		},
 		{deleteFirstUser, "UPDATE reports SET post_id = 3 WHERE id = 2", firstUser},
 	} {

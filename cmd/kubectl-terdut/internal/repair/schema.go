@@ -2,111 +2,17 @@ package repair
 
 import (
 	"cmp"
-	_ "embed"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
-
-	"github.com/jackc/pgx/v5"
 )
-
-//go:embed catalog.sql
-var catalogQuery string
-
-// relation is a table or a partition in one database.
-type relation struct {
-	// Root is the OID of the partitioned table that a partition belongs to. For a table, it equals OID.
-	OID, Root                 int64
-	Schema, Name              name
-	IsPartitioned, IsReadable bool
-	Columns                   []column
-	// Indexes lists the unique indexes, starting with the primary key.
-	Indexes     []index
-	ForeignKeys []foreignKey
-	Triggers    names
-	partitions  []*relation
-}
-
-type column struct {
-	Name                               name
-	Type                               string
-	IsNotNull, IsGenerated, HasDefault bool
-	Sequence                           *struct {
-		Name                string
-		Filenode, Increment int64
-		Cycles              bool
-	}
-}
-
-type index struct {
-	Name, Expressions, Predicate string
-	NullsAreEqual                bool
-	// Key lists the columns if the index identifies every row.
-	Key names
-}
-
-type foreignKey struct {
-	Parent                 int64
-	Columns, ParentColumns names
-	// OnDelete is the action as pg_constraint encodes it, and Cleared lists the columns that SET NULL changes.
-	OnDelete string
-	Cleared  names
-}
-
-// These are values of foreignKey.OnDelete.
-const cascade, setNull, setDefault = "c", "n", "d"
-
-func (r *relation) sql() string { return r.Schema.String() + "." + r.Name.String() }
-
-// from returns the relation for a FROM clause. It includes partitions, but not tables that merely inherit from it.
-func (r *relation) from() string {
-	if r.IsPartitioned {
-		return r.sql()
-	}
-	return "ONLY " + r.sql()
-}
-
-func (r *relation) display() string {
-	if r.Schema == "public" {
-		return r.Name.display()
-	}
-	return r.Schema.display() + "." + r.Name.display()
-}
-
-// isCalled reports whether a user's text names the relation. Quotes and the schema public are optional.
-func (r *relation) isCalled(typed string) bool {
-	spellings := []string{string(r.Name), r.Name.String()}
-	for _, schema := range []string{string(r.Schema), r.Schema.String()} {
-		if rest, found := strings.CutPrefix(typed, schema+"."); found && slices.Contains(spellings, rest) {
-			return true
-		}
-	}
-	return r.Schema == "public" && slices.Contains(spellings, typed)
-}
-
-// columnNames returns nil if the table does not exist.
-func (r *relation) columnNames() (all names) {
-	for _, c := range cmp.Or(r, &relation{}).Columns {
-		all = append(all, c.Name)
-	}
-	return all
-}
-
-// column returns the zero value if there is no such column.
-func (r *relation) column(n name) column {
-	if i := slices.Index(r.columnNames(), n); i >= 0 {
-		return r.Columns[i]
-	}
-	return column{}
-}
 
 // table is a table in both databases. Either target or copy is nil if only one database has the table.
 type table struct {
 	name         string
 	target, copy *relation
-	// key is empty unless the same columns identify a row in both databases.
-	key names
+	// key is empty unless the same columns identify a row in both databases. keyOperators compare those columns.
+	key          names
+	keyOperators []string
 	// shared lists the columns that can be transferred and compared: the key, and those whose type is unchanged.
 	shared, added, dropped, retyped names
 	staging
@@ -117,62 +23,46 @@ func (t *table) match() string {
 	if len(t.key) == 0 {
 		return t.shared.text("l") + " = " + t.shared.text("s")
 	}
-	return t.key.each("l.%[1]s = s.%[1]s", " AND ")
+	return t.key.match("l", t.keyOperators, t.key, "s")
 }
 
-// reference is a foreign key that exists in at least one of the databases.
-type reference struct {
-	foreignKey
-	child, parent *table
-	number        int
+// isMissing is the condition that the target lacks the staged row s.
+func (t *table) isMissing() string {
+	return "NOT EXISTS (SELECT FROM " + t.target.from() + " l WHERE " + t.match() + ")"
 }
 
-// match is the condition that the row s refers to the row p.
-func (r *reference) match() string {
-	return fmt.Sprintf("(%s) = (%s)", r.Columns.of("s"), r.ParentColumns.of("p"))
-}
-
-func (r *reference) fitsTarget() bool {
-	return r.Columns.within(r.child.target.columnNames()) && r.ParentColumns.within(r.parent.target.columnNames())
-}
-
-func (r *reference) fitsCopy() bool {
-	return r.Columns.within(r.child.copy.columnNames()) && r.ParentColumns.within(r.parent.shared)
-}
-
-// readCatalog returns the tables of a database by OID. A partitioned table takes over the foreign keys and triggers of
-// its partitions.
-func (s *session) readCatalog(db *pgx.Conn) map[int64]*relation {
-	s.exec(db, settings)
-	// With an empty search path, types and functions are printed with their schemas.
-	s.exec(db, "SET search_path = ''")
-	relations := collect(s, db, pgx.RowToAddrOf[relation], "%s", catalogQuery)
-	s.exec(db, "RESET search_path")
-	tables := map[int64]*relation{}
-	for _, r := range relations {
-		if r.Root == r.OID {
-			tables[r.OID] = r
-		}
+// identity returns the columns by which a row is recognized.
+func (t *table) identity() names {
+	if len(t.key) == 0 {
+		return t.shared
 	}
-	for _, r := range relations {
-		if root := tables[r.Root]; root != nil && root != r {
-			root.partitions = append(root.partitions, r)
-			root.ForeignKeys = append(root.ForeignKeys, r.ForeignKeys...)
-			root.Triggers = append(root.Triggers, r.Triggers.without(root.Triggers)...)
-		}
+	return t.key
+}
+
+// obstacle returns the reason why the rows of a table that both databases have cannot be compared, if there is one.
+func (t *table) obstacle() string {
+	if !t.target.IsReadable || !t.copy.IsReadable {
+		return "privileges or row-level security hide its rows"
 	}
-	return tables
+	if t.copy.IsEmptyUnlogged {
+		return "it is unlogged, and a backup does not contain the rows of such a table"
+	}
+	return ""
 }
 
 // pair matches the tables of the two databases by name, and collects their foreign keys.
 func (s *session) pair(inTarget, inCopy map[int64]*relation) {
 	byName := map[string]*table{}
 	for _, r := range inTarget {
-		byName[r.display()] = &table{name: r.display(), target: r}
+		if r.Root == r.OID {
+			byName[r.display()] = &table{name: r.display(), target: r}
+		}
 	}
 	for _, r := range inCopy {
-		byName[r.display()] = cmp.Or(byName[r.display()], &table{name: r.display()})
-		byName[r.display()].copy = r
+		if r.Root == r.OID {
+			byName[r.display()] = cmp.Or(byName[r.display()], &table{name: r.display()})
+			byName[r.display()].copy = r
+		}
 	}
 	for _, n := range slices.Sorted(maps.Keys(byName)) {
 		t := byName[n]
@@ -184,18 +74,15 @@ func (s *session) pair(inTarget, inCopy map[int64]*relation) {
 	// The target comes first, so that its action wins if a foreign key has changed.
 	for _, catalog := range []map[int64]*relation{inTarget, inCopy} {
 		for _, oid := range slices.Sorted(maps.Keys(catalog)) {
-			for _, key := range catalog[oid].ForeignKeys {
-				s.addReference(key, byName[catalog[oid].display()], byName[catalog[key.Parent].display()])
+			child := catalog[oid]
+			for _, key := range child.ForeignKeys {
+				parent := catalog[key.Parent]
+				s.addReference(&reference{
+					foreignKey: key, child: byName[catalog[child.Root].display()], parent: byName[catalog[parent.Root].display()],
+					declaredOn: []string{child.display()}, refersTo: []string{parent.display()},
+				})
 			}
 		}
-	}
-}
-
-func (s *session) addReference(key foreignKey, child, parent *table) {
-	r := &reference{foreignKey: key, child: child, parent: parent, number: len(s.references)}
-	isSame := func(o *reference) bool { return o.child == r.child && o.parent == r.parent && o.match() == r.match() }
-	if !slices.ContainsFunc(s.references, isSame) {
-		s.references = append(s.references, r)
 	}
 }
 
@@ -204,6 +91,7 @@ func (t *table) pairColumns() {
 		isInCopy := func(i index) bool { return len(i.Key) > 0 && i.Key.within(candidate.Key) }
 		if len(t.key) == 0 && candidate.Key.within(t.copy.columnNames()) && slices.ContainsFunc(t.copy.Indexes, isInCopy) {
 			t.key = candidate.Key
+			t.keyOperators = candidate.Operators
 		}
 	}
 	t.added = t.target.columnNames().without(t.copy.columnNames())
@@ -224,7 +112,7 @@ func (s *session) find(typed string) (*table, *relation) {
 		if t.copy == nil {
 			continue
 		}
-		for _, r := range append([]*relation{t.copy}, t.copy.partitions...) {
+		for _, r := range t.copy.withPartitions() {
 			if !r.isCalled(typed) {
 				continue
 			}
@@ -236,4 +124,18 @@ func (s *session) find(typed string) (*table, *relation) {
 	}
 	s.fail("%s has no table %q. Check the spelling, and add the schema unless it is public", s.CopyName, typed)
 	return nil, nil
+}
+
+// withHeirs returns a table, followed by the tables that inherit from it in the copy. A statement on the table also
+// affects their rows.
+func (s *session) withHeirs(t *table) []*table {
+	family := []*table{t}
+	for i := 0; i < len(family); i++ {
+		for _, other := range s.tables {
+			if other.copy != nil && slices.Contains(other.copy.Inherits, family[i].copy.OID) && !slices.Contains(family, other) {
+				family = append(family, other)
+			}
+		}
+	}
+	return family
 }

@@ -2,7 +2,7 @@
 // copy. It needs only two connections. Start reading at [Databases.Repair].
 //
 // Rows stay in temporary tables on the servers and are streamed between them, so memory does not grow with the data.
-// The package never deletes a row, and never commits on the copy. Only write.go changes the target's tables.
+// The package never deletes a row, and never commits on the copy. Only write.go and verify.go change the target's rows.
 package repair
 
 import (
@@ -17,19 +17,29 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
-// settings make both servers print equal values as equal text. With row_security off, a policy causes an error instead
-// of hiding rows. The connection check, which needs PostgreSQL 14, stops a statement whose client has been killed.
-const settings = `SET client_encoding = 'UTF8'; SET standard_conforming_strings = on; SET DateStyle = 'ISO, YMD';
-	SET IntervalStyle = postgres; SET TimeZone = 'UTC'; SET extra_float_digits = 3; SET bytea_output = hex;
-	SET lc_monetary = 'C'; SET row_security = off; SET jit = off; SET statement_timeout = 0; SET lock_timeout = '5s';
-	SET idle_in_transaction_session_timeout = 0;
-	SELECT set_config(name, '2s', false) FROM pg_settings WHERE name = 'client_connection_check_interval'`
+// formats make both servers print equal values as equal text.
+const formats = `SET DateStyle = 'ISO, YMD'; SET IntervalStyle = postgres; SET TimeZone = 'UTC'; SET bytea_output = hex;
+	SET lc_monetary = 'C'`
+
+// ownFormats returns to the formats of the database, on which its triggers and defaults may depend.
+const ownFormats = "RESET DateStyle; RESET IntervalStyle; RESET TimeZone; RESET bytea_output; RESET lc_monetary"
+
+// settings prepare a connection. With row_security off, a policy causes an error instead of hiding rows. Small samples
+// are enough for the statistics of temporary tables. The connection check, which needs PostgreSQL 14, stops a statement
+// whose client has been killed. transaction_timeout exists from PostgreSQL 17.
+const settings = formats + `; SET client_encoding = 'UTF8'; SET standard_conforming_strings = on; SET extra_float_digits = 3;
+	SET row_security = off; SET jit = off; SET default_statistics_target = 10; SET statement_timeout = 0;
+	SET lock_timeout = '5s'; SET idle_in_transaction_session_timeout = 0;
+	SELECT set_config(name, wanted, false) FROM pg_settings
+	JOIN (VALUES ('client_connection_check_interval', '2s'), ('transaction_timeout', '0')) optional (name, wanted) USING (name)`
 
 // Databases is a database and its copy. Its methods change the session settings of both connections.
 type Databases struct {
 	Target, Copy *pgx.Conn
 	// TargetName and CopyName identify the databases in messages.
 	TargetName, CopyName string
+	// Command is the command line that selects these databases. The commands that a result suggests start with it.
+	Command string
 	// Status receives progress messages.
 	Status *terminal.Output
 }
@@ -69,8 +79,8 @@ func (s *session) note(format string, args ...any) {
 	s.notes = append(s.notes, fmt.Sprintf(format, args...))
 }
 
-// exec runs statements, and returns the number of rows that the first one affected.
-func (s *session) exec(db *pgx.Conn, format string, args ...any) int64 {
+// exec runs statements, and returns the number of rows that they affected or selected.
+func (s *session) exec(db *pgx.Conn, format string, args ...any) (count int64) {
 	if s.err != nil {
 		return 0
 	}
@@ -78,14 +88,17 @@ func (s *session) exec(db *pgx.Conn, format string, args ...any) int64 {
 	if s.err = err; err != nil {
 		return 0
 	}
-	return results[0].CommandTag.RowsAffected()
+	for _, result := range results {
+		count += result.CommandTag.RowsAffected()
+	}
+	return count
 }
 
 // collect runs a query with a small result, and converts each row with scan.
 func collect[T any](s *session, db *pgx.Conn, scan pgx.RowToFunc[T], format string, args ...any) (all []T) {
 	if s.err == nil {
 		// CollectRows also returns the error of Query.
-		rows, _ := db.Query(s.ctx, fmt.Sprintf(format, args...), pgx.QueryExecModeDescribeExec)
+		rows, _ := db.Query(s.ctx, fmt.Sprintf(format, args...), pgx.QueryExecModeExec)
 		all, s.err = pgx.CollectRows(rows, scan)
 	}
 	return all

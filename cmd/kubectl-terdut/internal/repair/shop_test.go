@@ -31,7 +31,11 @@ func newShop(t *testing.T) *incident {
 // undo repairs a column in all rows of a table.
 func (in *incident) undo(table, column, wrong string) *Result {
 	in.t.Helper()
-	return in.repair(Request{Table: table, Where: "true", Column: column, Wrong: wrong})
+	request := Request{Table: table, Where: "true", Columns: []string{column}, Triggers: FireTriggers}
+	if wrong != "" {
+		request.Wrong = []string{wrong}
+	}
+	return in.repair(request)
 }
 
 // remaining returns the number of rows that a repair has skipped.
@@ -76,7 +80,7 @@ func TestJSONAndNull(t *testing.T) {
 func TestVolatileValues(t *testing.T) {
 	in := newShop(t)
 	in.damage(`UPDATE "User" SET "seenAt" = now(), email = gen_random_uuid()`)
-	attempt := in.run(Request{Table: users, Where: "true", Column: "seenAt", Wrong: "now()", Apply: true})
+	attempt := in.run(Request{Table: users, Where: "true", Columns: []string{"seenAt"}, Wrong: []string{"now()"}, Apply: true})
 	in.Expect(remaining(attempt)).To(BeEquivalentTo(100))
 	in.Expect(remaining(in.undo(users, "seenAt", attempt.Skips[0].Example))).To(BeZero())
 
@@ -91,7 +95,7 @@ func TestColumnSetByTrigger(t *testing.T) {
 	in.Expect(in.undo("tags", "color", "'red'")).To(haveNote("tags", "touch"))
 	in.Expect(in.query(in.live, "SELECT slug FROM tags WHERE color IS NOT NULL")).To(BeEmpty())
 	in.Expect(in.counts()).To(Equal(map[string][3]int64{"tags": {0, 20, 0}}), "the trigger has set updated_at")
-	in.Expect(in.refused(Request{Table: "tags", Where: "true", Column: "updated_at"})).To(containAll("trigger", "tags"))
+	in.Expect(in.refused(Request{Table: "tags", Where: "true", Columns: []string{"updated_at"}, Triggers: FireTriggers})).To(containAll("trigger", "tags"))
 }
 
 func TestCompositeKeyAndOtherFormats(t *testing.T) {
@@ -120,7 +124,7 @@ func TestTableWithoutKey(t *testing.T) {
 	in := newShop(t)
 	in.damage("DELETE FROM page_views WHERE ctid IN (SELECT ctid FROM page_views LIMIT 5)")
 	in.Expect(in.refused(Request{Table: "page_views", Where: "true"})).To(containAll("page_views", "primary key", cutoverGuide))
-	in.Expect(in.refused(Request{Table: "page_views", Where: "true", Column: "path", Wrong: "'/'"})).To(ContainSubstring("primary key"))
+	in.Expect(in.refused(Request{Table: "page_views", Where: "true", Columns: []string{"path"}, Wrong: []string{"'/'"}})).To(ContainSubstring("primary key"))
 	in.Expect(in.counts()).To(Equal(map[string][3]int64{"page_views": {5, 0, 0}}))
 }
 
@@ -140,7 +144,7 @@ func TestCascadingDelete(t *testing.T) {
 	in := newShop(t)
 	in.damage("DELETE FROM customers WHERE id <= 100")
 	in.serve(shopWrites)
-	in.Expect(in.repair(Request{Table: "customers", Where: "id <= 100"}).Tables).To(ConsistOf(
+	in.Expect(in.repair(Request{Table: "customers", Where: "id <= 100", Triggers: FireTriggers}).Tables).To(ConsistOf(
 		Change{Table: "customers", Inserted: 100}, Change{Table: "orders", Inserted: 500},
 		Change{Table: "order_items", Inserted: 1000}, Change{Table: "support.tickets", Relinked: 100}))
 	in.expectExact()
@@ -175,7 +179,7 @@ func TestRestartIdentityOfQuotedTables(t *testing.T) {
 func TestDroppedColumn(t *testing.T) {
 	in := newShop(t)
 	in.damage(`ALTER TABLE "User" DROP email`)
-	in.Expect(in.refused(Request{Table: users, Where: "true", Column: "email", Wrong: "NULL"})).To(containAll("email", "type text"))
+	in.Expect(in.refused(Request{Table: users, Where: "true", Columns: []string{"email"}, Wrong: []string{"NULL"}})).To(containAll("email", "type text"))
 	in.exec(in.live, `ALTER TABLE "User" ADD email text`)
 	in.Expect(in.counts()).To(Equal(map[string][3]int64{users: {0, 100, 0}}))
 	in.undo(users, "email", "NULL")

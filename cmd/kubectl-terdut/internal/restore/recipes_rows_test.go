@@ -40,8 +40,10 @@ func (in *incident) repair(command string) {
 		flags[pair[0]] = pair[1]
 	}
 	databases := in.withCopy(flags["--from"])
-	request := repair.Request{
-		Table: flags["--table"], Where: flags["--where"], Column: flags["--column"], Wrong: flags["--wrong"], Apply: true,
+	request := repair.Request{Table: flags["--table"], Where: flags["--where"], Triggers: repair.FireTriggers, Apply: true}
+	if column := flags["--column"]; column != "" {
+		request.Columns = []string{column}
+		request.Wrong = []string{flags["--wrong"]}
 	}
 	for range 2 {
 		in.Expect(databases.Repair(in.t.Context(), request)).To(HaveField("Applied", true))
