@@ -132,7 +132,7 @@ func TestCountersMaintainedByTriggers(t *testing.T) {
 			UPDATE posts SET comments = comments + 1 WHERE id = NEW.post_id;
 			UPDATE posts SET comments = comments - 1 WHERE id = OLD.post_id`))
 	in.damage(deleteFirstUser)
-	in.Expect(in.run(firstUser)).To(haveNote("comments", "count_comments"))
+	in.Expect(in.run(firstUser)).To(HaveField("Triggers", ConsistOf(Trigger{"comments", "count_comments"})))
 	in.repair(firstUser)
 	in.expectExact()
 }
@@ -166,7 +166,7 @@ func TestTriggersThatInterfere(t *testing.T) {
 
 	in.damage(deleteFirstUser)
 	in.exec(in.live, createTrigger("insist", "BEFORE UPDATE ON posts", "NEW.score = 0"))
-	in.Expect(in.repair(firstUser)).To(haveNote("posts", "replaced", "score"))
+	in.Expect(in.refused(firstUser)).To(containAll("nothing was written", "posts", "replaces", "score", "--triggers=skip"))
 }
 
 func TestIdentityGeneratedColumnsPartitionsAndUniqueIndex(t *testing.T) {
@@ -201,7 +201,7 @@ func TestColumnAddedOrDropped(t *testing.T) {
 
 	in.damage(deleteFirstUser)
 	in.serve("ALTER TABLE users ALTER plan DROP DEFAULT")
-	in.Expect(in.refused(firstUser)).To(containAll("users.plan", "migration on shop-dec20-1401"))
+	in.Expect(in.refused(firstUser)).To(containAll("users.plan", "second copy", "Leave shop-dec20-1401 unchanged"))
 }
 
 func TestColumnRetypedOrRenamed(t *testing.T) {
@@ -214,7 +214,7 @@ func TestColumnRetypedOrRenamed(t *testing.T) {
 		in.damage(deleteFirstUser)
 		in.serve(migration)
 		in.Expect(in.compare("")).To(haveNote(names[0], names[1]))
-		in.Expect(in.refused(firstUser)).To(containAll(append(names, "migration on shop-dec20-1401")...))
+		in.Expect(in.refused(firstUser)).To(containAll(append(names, "second copy", "Leave shop-dec20-1401 unchanged")...))
 		in.exec(in.copy, migration)
 		in.repair(firstUser)
 		in.expectExact()

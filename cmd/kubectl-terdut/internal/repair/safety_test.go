@@ -34,10 +34,12 @@ func TestBadInput(t *testing.T) {
 	}
 }
 
+// TestNewConstraintRollsBack uses a constraint on a new column, which cannot be evaluated before the insertion.
 func TestNewConstraintRollsBack(t *testing.T) {
 	in := newIncident(t, forum)
-	in.damage(deleteFirstUser + "; ALTER TABLE comments ADD CHECK (id > 5)")
-	in.Expect(in.refused(firstUser)).To(containAll("nothing was written", "comments", "exclude the row with --where"))
+	in.damage(deleteFirstUser + "; ALTER TABLE users ADD first int DEFAULT 1, ADD CHECK (id > first)")
+	in.Expect(in.refused(firstUser)).To(And(containAll("nothing was written", "users", "exclude the row with --where"),
+		Not(ContainSubstring("1@example.com"))))
 }
 
 func TestRowLevelSecurityHidesNothingSilently(t *testing.T) {

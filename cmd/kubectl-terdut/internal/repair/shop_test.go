@@ -92,7 +92,7 @@ func TestVolatileValues(t *testing.T) {
 func TestColumnSetByTrigger(t *testing.T) {
 	in := newShop(t)
 	in.damage("UPDATE tags SET color = 'red'")
-	in.Expect(in.undo("tags", "color", "'red'")).To(haveNote("tags", "touch"))
+	in.Expect(in.undo("tags", "color", "'red'").Triggers).To(ConsistOf(Trigger{"tags", "touch"}))
 	in.Expect(in.query(in.live, "SELECT slug FROM tags WHERE color IS NOT NULL")).To(BeEmpty())
 	in.Expect(in.counts()).To(Equal(map[string][3]int64{"tags": {0, 20, 0}}), "the trigger has set updated_at")
 	in.Expect(in.refused(Request{Table: "tags", Where: "true", Columns: []string{"updated_at"}, Triggers: FireTriggers})).To(containAll("trigger", "tags"))
