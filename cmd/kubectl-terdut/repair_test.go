@@ -67,6 +67,9 @@ func TestRepairRejectsIncompleteFlags(t *testing.T) {
 		"shop --from copy --table a --where true --wrong 1":                        "with --column",
 		"shop --from copy --table a --where true --column b":                       "either --wrong",
 		"shop --from copy --table a --where true --column b --wrong 1 --overwrite": "either --wrong",
+		"shop --from copy --table a --where true --column b --wrong 1 --column c":  "its own --wrong",
+		"shop --from copy --table a --where true --triggers=off":                   "fire or skip",
+		"shop --from copy --table a --triggers=skip":                               "requires --where",
 	} {
 		NewWithT(t).Expect(runRepair(t, clusterWithCopy(t), args)).To(ContainSubstring(want), args)
 	}

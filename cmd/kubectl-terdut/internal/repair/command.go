@@ -12,7 +12,7 @@ import (
 
 const (
 	// maxListed is the number of keys up to which a suggested command prefers a list to a subquery.
-	maxListed = 50
+	maxListed = 20
 	// maxSelection limits the length of a selection, which can double with each table in a diamond or a cycle.
 	maxSelection = 2000
 )
@@ -66,8 +66,12 @@ func (r *repairer) restoreCommand(t *table, temporary, filter string) string {
 	return r.command(t, r.selectValues(t, t.key, t.key, temporary, filter, all))
 }
 
-// parentCommand returns the command that previews the repair of the parents of some staged rows.
+// parentCommand returns the command that previews the repair of the parents of some staged rows. It is empty if those
+// parents cannot be selected.
 func (r *repairer) parentCommand(ref *reference, filter string) string {
+	if len(ref.parent.key) == 0 || !ref.fitsCopy() {
+		return ""
+	}
 	all := selectRelated(ref.ParentColumns, ref.child, ref.Columns, r.selectLoaded(ref.child))
 	return r.command(ref.parent, r.selectValues(ref.parent, ref.ParentColumns, ref.Columns, ref.child.rows.name, filter, all))
 }

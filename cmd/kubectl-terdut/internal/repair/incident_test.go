@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"slices"
 	"strings"
 	"sync"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	. "github.com/onsi/gomega"
+	"github.com/spf13/pflag"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
@@ -194,10 +196,10 @@ func (in *incident) run(request Request) *Result {
 // write nothing, and the copy must not change.
 func (in *incident) repair(request Request) *Result {
 	in.t.Helper()
-	damaged := in.rows(in.live)
+	before := in.rows(in.live)
 	original := in.rows(in.copy)
 	preview := in.run(request)
-	in.Expect(in.rows(in.live)).To(Equal(damaged), "the preview has written")
+	in.Expect(in.rows(in.live)).To(Equal(before), "the preview has written")
 
 	request.Apply = true
 	result := in.run(request)
@@ -237,6 +239,42 @@ func containAll(parts ...string) OmegaMatcher {
 // haveNote matches a result or comparison with a note that contains all of the given substrings.
 func haveNote(parts ...string) OmegaMatcher {
 	return HaveField("Notes", ContainElement(containAll(parts...)))
+}
+
+// damaged matches a Damage by its table, a substring of its problem, and its number of rows.
+func damaged(table, problem string, count int64) OmegaMatcher {
+	return And(HaveField("Table", table), HaveField("Problem", ContainSubstring(problem)), HaveField("Count", count))
+}
+
+// parse returns the request that a suggested command makes once a shell has split it into words.
+func (in *incident) parse(command string) Request {
+	in.t.Helper()
+	arguments, found := strings.CutPrefix(command, in.databases().Command)
+	in.Expect(found).To(BeTrue(), command)
+	output, err := exec.CommandContext(in.t.Context(), "sh", "-c", `printf '%s\0'`+arguments).Output()
+	in.Expect(err).NotTo(HaveOccurred(), command)
+	var request Request
+	flags := pflag.NewFlagSet("repair", pflag.ContinueOnError)
+	flags.StringVar(&request.Table, "table", "", "")
+	flags.StringVar(&request.Where, "where", "", "")
+	flags.StringArrayVar(&request.Columns, "column", nil, "")
+	flags.StringArrayVar(&request.Wrong, "wrong", nil, "")
+	in.Expect(flags.Parse(strings.Split(strings.TrimSuffix(string(output), "\x00"), "\x00"))).To(Succeed())
+	in.Expect(flags.Args()).To(BeEmpty())
+	return request
+}
+
+// followAdvice applies the repairs that a result suggests, in the order in which it prints them. It skips triggers.
+func (in *incident) followAdvice(result *Result) {
+	in.t.Helper()
+	for line := range strings.Lines(result.Text(Request{}, "shop")) {
+		if strings.HasPrefix(line, "  kubectl") && strings.Contains(line, " --where ") {
+			request := in.parse(strings.TrimSpace(line))
+			request.Triggers = SkipTriggers
+			request.Apply = true
+			in.run(request)
+		}
+	}
 }
 
 // skipped matches a Skip by its table, a substring of its reason, and its keys.

@@ -13,8 +13,8 @@ import (
 )
 
 var (
-	firstSeed = flag.Uint64("seed", 1, "first seed of TestRandomAccidents")
-	seedCount = flag.Uint64("n", 30, "number of seeds of TestRandomAccidents")
+	firstSeed = flag.Uint64("seed", 1, "first seed of the random tests")
+	seedCount = flag.Uint64("n", 30, "number of seeds of each random test")
 )
 
 const rowsPerTable = 12
@@ -48,6 +48,7 @@ type randomTable struct {
 	shape             []typedValue
 	payload           typedValue
 	foreignKeys       []randomForeignKey
+	isPartitioned     bool
 }
 
 type randomForeignKey struct {
@@ -123,13 +124,27 @@ func (h *history) createTables() string {
 		if len(t.key) > 0 {
 			columns = append(columns, fmt.Sprintf("%s (%s)", pick(h, []string{"PRIMARY KEY", "UNIQUE"}), t.key))
 		}
-		statements = append(statements, fmt.Sprintf("CREATE TABLE %s (%s)", t.name, strings.Join(columns, ", ")))
+		statements = append(statements, fmt.Sprintf("CREATE TABLE %s (%s)", t.name, strings.Join(columns, ", "))+t.partitions())
 		for row := 1; row <= rowsPerTable; row++ {
 			statements = append(statements, h.insert(t, row, row, func(*randomTable) int { return min(row, 1+h.IntN(rowsPerTable)) }))
 		}
 	}
 	return strings.Join(statements, ";\n")
 }
+
+// partitions returns the end of a table's definition, and the statements that create its partitions.
+func (t *randomTable) partitions() string {
+	if !t.isPartitioned {
+		return ""
+	}
+	statements := fmt.Sprintf(" PARTITION BY HASH (%s)", append(slices.Clone(t.key), "n")[0])
+	for i := range 2 {
+		statements += fmt.Sprintf(";\nCREATE TABLE %s PARTITION OF %s FOR VALUES WITH (MODULUS 2, REMAINDER %d)", t.partition(i), t.name, i)
+	}
+	return statements
+}
+
+func (t *randomTable) partition(i int) name { return name(fmt.Sprint(string(t.name), i)) }
 
 func (h *history) insert(t *randomTable, row, label int, chooseParent func(*randomTable) int) string {
 	values := []string{fmt.Sprint(row), fmt.Sprintf("'%d'", label), t.payload.of(row)}

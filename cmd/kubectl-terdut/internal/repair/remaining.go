@@ -125,7 +125,7 @@ func (r *repairer) addOthers(ref *reference, filter string) {
 
 func (r *repairer) reportMissing(t *table) {
 	isMissing := fmt.Sprintf("s.%s = %s", skipColumn, missingState)
-	rows := r.listOthers(t, isMissing)
+	rows := r.list(t, &t.others, isMissing)
 	if rows.Count == 0 {
 		return
 	}
@@ -146,7 +146,7 @@ func (r *repairer) reportUnlinked(t *table) {
 			continue
 		}
 		isUnlinked := fmt.Sprintf("s.%s = %s AND %s", skipColumn, unlinkedState, ref.isOwn())
-		rows := r.listOthers(t, isUnlinked)
+		rows := r.list(t, &t.others, isUnlinked)
 		if rows.Count == 0 {
 			continue
 		}
@@ -163,14 +163,15 @@ func (r *repairer) reportUnlinked(t *table) {
 	}
 }
 
-func (r *repairer) listOthers(t *table, filter string) Rows {
-	if t.others.isEmpty() {
+// list returns the rows of a set that pass a filter.
+func (r *repairer) list(t *table, set *rowSet, filter string) Rows {
+	if set.isEmpty() {
 		return Rows{}
 	}
-	const query = `SELECT (SELECT count(*) FROM %[1]s s WHERE %[2]s),
-		ARRAY(SELECT left(%[3]s, 200) FROM %[1]s s WHERE %[2]s ORDER BY %[4]s LIMIT %[5]d)`
+	const query = `WITH found AS MATERIALIZED (SELECT left(%[3]s, 200) AS key, %[4]s FROM %[1]s s WHERE %[2]s)
+		SELECT (SELECT count(*) FROM found), ARRAY(SELECT key FROM found ORDER BY %[4]s LIMIT %[5]d)`
 	found := collect(r.session, r.Target, pgx.RowToStructByPos[Rows], query,
-		t.others.name, filter, t.identity().text("s"), originColumn, maxKeys)
+		set.name, filter, t.identity().text("s"), originColumn, maxKeys)
 	if len(found) == 0 {
 		return Rows{}
 	}

@@ -111,7 +111,7 @@ func (r *repairer) listSkips(t *table, from string) {
 		filter := fmt.Sprintf("s.%s = %s", skipColumn, literal(g.Reason))
 		if g.Reference != nil {
 			ref := r.references[*g.Reference]
-			if g.Reason == ref.goneReason() && len(ref.parent.key) > 0 && ref.fitsCopy() {
+			if g.Reason == ref.goneReason() {
 				skip.Command = r.parentCommand(ref, filter+" AND "+ref.isOwn())
 				skip.restoresParents = true
 			}

@@ -87,12 +87,12 @@ func TestInterruption(t *testing.T) {
 		"lock timeout":    func(*blockedRepair) {},
 	} {
 		in.damage(deleteFirstUser)
-		damaged := in.rows(in.live)
+		before := in.rows(in.live)
 		b := in.block("SELECT FROM reports FOR UPDATE", firstUser)
 		interrupt(b)
 		in.Expect(<-b.ended).To(MatchError(ContainSubstring("nothing was written")), name)
 		in.exec(b.writer, "ROLLBACK")
-		in.Expect(in.rows(in.live)).To(Equal(damaged), name)
+		in.Expect(in.rows(in.live)).To(Equal(before), name)
 		in.repair(firstUser)
 		in.expectExact()
 	}

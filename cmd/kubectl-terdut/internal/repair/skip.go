@@ -85,24 +85,28 @@ func (r *repairer) skipOrphans(ref *reference) int64 {
 }
 
 // clear applies ON DELETE SET NULL to the staged rows whose parent is gone or skipped, and returns their number. In the
-// second case the reference is damage that remains, so it becomes a link, which is then reported as skipped.
-func (r *repairer) clear(ref *reference) (count int64) {
+// first case it reports the rows, because the accident may have deleted that parent too. In the second case the reference
+// becomes a link, which is then reported as skipped.
+func (r *repairer) clear(ref *reference) int64 {
 	t := ref.child
-	conditions := []string{ref.lacksParent()}
-	if ref.parent.hasSkips {
-		conditions = append(conditions, ref.hasSkippedParent())
-		r.addLinks(ref, "SELECT %s, %s, NULL, %d FROM %s s WHERE %s AND %s",
-			t.target.columnNames(), originColumn, ref.number, t.rows.name, isActive, ref.hasSkippedParent())
+	setToNull := func(condition string) int64 {
+		return r.exec(r.Target, "UPDATE %s s SET %s WHERE %s", t.rows.name, ref.Cleared.each("%s = NULL", ", "), condition)
 	}
-	for _, condition := range conditions {
-		count += r.exec(r.Target, "UPDATE %s s SET %s WHERE %s AND %s",
-			t.rows.name, ref.Cleared.each("%s = NULL", ", "), isActive, condition)
+	isOrphan := isActive + " AND " + ref.lacksParent()
+	orphans := r.list(t, &t.rows, isOrphan)
+	if orphans.Count > 0 {
+		r.report(Damage{Table: t.name, Rows: orphans, Command: r.parentCommand(ref, isOrphan), Problem: fmt.Sprintf(
+			"%s is set to NULL in %s, because the parent in %s was deleted either by the accident or on purpose",
+			ref.Cleared.display(), countRows(orphans.Count), ref.parent.name)})
+		setToNull(isOrphan)
 	}
-	if count > 0 {
-		r.note("%s: %s is set to NULL in %s, because the parent in %s is gone or skipped.",
-			t.name, ref.Cleared.display(), countRows(count), ref.parent.name)
+	if !ref.parent.hasSkips {
+		return orphans.Count
 	}
-	return count
+	hasSkippedParent := isActive + " AND " + ref.hasSkippedParent()
+	r.addLinks(ref, "SELECT %s, %s, NULL, %d FROM %s s WHERE %s",
+		t.target.columnNames(), originColumn, ref.number, t.rows.name, hasSkippedParent)
+	return orphans.Count + setToNull(hasSkippedParent)
 }
 
 // skipLinks marks the links whose parent is skipped, or with which the live row would violate a check.

@@ -144,7 +144,10 @@ func (r *Result) conclusion(request Request, target string) (lines []string) {
 	if !r.LeavesDamage() {
 		return lines
 	}
-	var tables []string
+	return append(lines, oneLine("Damage may remain in: "+strings.Join(r.damagedTables(), ", ")+"."))
+}
+
+func (r *Result) damagedTables() (tables []string) {
 	for _, skip := range r.Skips {
 		tables = append(tables, skip.Table)
 	}
@@ -152,7 +155,7 @@ func (r *Result) conclusion(request Request, target string) (lines []string) {
 		tables = append(tables, damage.Table)
 	}
 	slices.Sort(tables)
-	return append(lines, oneLine("Damage may remain in: "+strings.Join(slices.Compact(tables), ", ")+"."))
+	return slices.Compact(tables)
 }
 
 func oneLineEach(texts []string) (lines []string) {
