@@ -70,7 +70,7 @@ func TestLaterDeletionsStayDeleted(t *testing.T) {
 	result := in.repair(firstUser)
 	in.Expect(result.Skips).To(ConsistOf(
 		skipped("comments", "users is gone", "(2)"), skipped("comments", "posts is gone", "(3)", "(4)", "(5)")))
-	in.Expect(result).To(haveNote("posts", "topic_id", "NULL"))
+	in.Expect(result.Remaining).To(ConsistOf(damaged("posts", "topic_id is set to NULL", 1), damaged("reports", "or on purpose", 1)))
 	in.expectExact()
 }
 
