@@ -87,7 +87,7 @@ var _ = Describe("kubectl terdut repair", Label("repair"), Ordered, func() {
 		shop.sql(ctx, `SET ROLE app; CREATE FUNCTION stall() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(3600); END';
 			CREATE TRIGGER stall BEFORE UPDATE ON support.tickets FOR EACH ROW EXECUTE FUNCTION stall()`)
 		for _, isKilled := range []bool{true, false} {
-			repairing := alice.start(command("Restore deleted rows") + " --apply")
+			repairing := alice.start(command("Restore deleted rows") + " --apply --triggers=fire")
 			Eventually(ctx, shop.sql).WithArguments("SELECT ssl"+sessions+" AND wait_event = 'PgSleep'").
 				Should(Equal("t"), repairing.text)
 			if isKilled {
@@ -110,16 +110,19 @@ var _ = Describe("kubectl terdut repair", Label("repair"), Ordered, func() {
 		payments := startPayments(ctx, shop)
 		damaged := wrongRows(ctx)
 		Expect(alice.succeed(ctx, command("Restore deleted rows"))).To(ContainSubstring("Repeat with --apply"))
+		Expect(alice.fail(ctx, 1, command("Restore deleted rows")+" --apply")).To(ContainSubstring("check_customer on orders"))
 		Expect(wrongRows(ctx)).To(Equal(damaged))
 
-		cascade := alice.start("PGSSLMODE=verify-full PGUSER=other " + command("Restore deleted rows") + " --apply")
+		cascade := alice.start("PGSSLMODE=verify-full PGUSER=other " + command("Restore deleted rows") + " --apply --triggers=fire")
 		Expect(cascade.end(ctx, 0)).To(ContainSubstring("Inserted 1600 rows and relinked 100 in shop"))
 		password := cluster.Kubectl(ctx, "get secret shop-db-app -n", namespace, "-o=go-template={{.data.password|base64decode}}")
 		Expect(cascade.text()).To(And(ContainSubstring("repair/shop (Cluster shop-db)"), Not(ContainSubstring(password))))
 		Expect(alice.succeed(ctx, command("Restore deleted rows")+" --apply")).To(ContainSubstring("nothing to write"))
 
 		// The ten orders that were marked as shipped after the accident keep their status.
-		Expect(alice.fail(ctx, 2, command("Undo an UPDATE")+" --apply")).To(MatchRegexp(`(?s)\norders +\d+ +10\n.*'shipped'`))
+		Expect(alice.fail(ctx, 2, command("Undo an UPDATE")+" --apply --triggers=skip")).
+			To(MatchRegexp(`(?s)\norders +\d+ +10\n.*'shipped'`))
+		Expect(shop.sql(ctx, "SELECT tgenabled FROM pg_trigger WHERE tgname = 'check_customer'")).To(Equal("O"))
 		acknowledged, _ := payments.finish(ctx)
 		Expect(strings.Fields(shop.sql(ctx, "SELECT id FROM payments"))).To(ContainElements(acknowledged))
 		wrong := wrongRows(ctx)

@@ -58,6 +58,9 @@ func (r *repairer) constrainedWith(t *table) (all names) {
 		if ref.child == t && ref.fitsTarget() {
 			include(ref.Columns)
 		}
+		if ref.parent == t && slices.Contains(r.roots, ref.child) && ref.fitsTarget() && ref.Columns.overlap(r.columns) {
+			all = all.with(ref.ParentColumns)
+		}
 	}
 	return all
 }

@@ -23,6 +23,14 @@ func TestColumnsThatShareACheck(t *testing.T) {
 	in.Expect(in.refused(Request{Table: "orders", Where: "true", Columns: []string{"status", "status"}})).To(ContainSubstring("twice"))
 }
 
+func TestColumnThatRefersToItsOwnTable(t *testing.T) {
+	in := newIncident(t, `CREATE TABLE a (id int PRIMARY KEY, code text UNIQUE, parent text REFERENCES a (code));
+		INSERT INTO a VALUES (1, 'x', NULL), (2, 'y', 'x')`)
+	in.damage("UPDATE a SET parent = NULL")
+	in.repair(Request{Table: "a", Where: "true", Columns: []string{"parent"}, Wrong: []string{"NULL"}})
+	in.expectExact()
+}
+
 func TestChildrenThatCannotBeWritten(t *testing.T) {
 	in := newIncident(t, `CREATE TABLE users (id int PRIMARY KEY); INSERT INTO users VALUES (1), (2);
 		CREATE TABLE visits (day int PRIMARY KEY, user_id int REFERENCES users ON DELETE CASCADE) PARTITION BY LIST (day);

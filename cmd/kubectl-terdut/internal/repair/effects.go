@@ -71,6 +71,9 @@ func (r *repairer) predictEffects() {
 			}
 		}
 	}
+	if len(seen) > 0 {
+		r.note("What triggers write through dynamic SQL or other functions cannot always be detected.")
+	}
 }
 
 func (r *repairer) record(e event) {
@@ -156,6 +159,9 @@ func (r *repairer) noteEffects() {
 func (r *repairer) checkEffects() {
 	for _, t := range r.tables {
 		e := r.effects[t]
+		if e != nil && t.copy == nil {
+			r.unchecked(t, "triggers wrote to it, and the copy lacks it")
+		}
 		if e == nil || t.copy == nil || !r.canInspect(t) {
 			continue
 		}

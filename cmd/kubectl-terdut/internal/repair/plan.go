@@ -4,6 +4,7 @@ import "fmt"
 
 // planRows stages the selected rows that are missing, and follows all foreign keys to them until it finds no more rows.
 func (r *repairer) planRows() {
+	r.selectsAll = true
 	for _, t := range r.roots {
 		r.stageSelected(t)
 	}
@@ -30,11 +31,16 @@ func (r *repairer) planRows() {
 func (r *repairer) stageSelected(t *table) {
 	t.isCompared = true
 	matched := r.load(t, t.shared, r.selected(t))
-	r.add(t, &t.rows, t.isMissing(), "")
+	const countSurvivors = "SELECT count(*) FROM %s s WHERE EXISTS (SELECT FROM %s l WHERE %s)"
+	if value[int64](r.session, r.Target, countSurvivors, t.inbox, t.target.from(), t.match()) == 0 {
+		r.stageInbox(t, matched)
+	} else {
+		r.add(t, &t.rows, t.isMissing(), "")
+	}
 	r.result.Matched += matched
 	r.result.Missing += t.rows.size
-	if t == r.roots[0] {
-		r.selectsAll = value[bool](r.session, r.Copy, "SELECT count(*) = %d FROM (SELECT FROM %s LIMIT %[1]d + 1) s", matched, t.source)
+	if value[bool](r.session, r.Copy, "SELECT EXISTS (SELECT FROM %s OFFSET %d)", t.source, matched) {
+		r.selectsAll = false
 	}
 	if matched == t.rows.size {
 		return

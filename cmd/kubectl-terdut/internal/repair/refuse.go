@@ -183,9 +183,9 @@ func (r *repairer) checkSequence(t *table, c column) {
 	if c.Sequence.Increment < 0 {
 		beyond, extreme, further = "<=", "min", "least"
 	}
-	if value[bool](r.session, r.Target, `SELECT EXISTS (SELECT FROM %s s WHERE %s AND s.%s %s
-		(SELECT last_value::numeric + is_called::int * %d FROM %s))`,
-		t.rows.name, isActive, c.Name, beyond, c.Sequence.Increment, c.Sequence.Name) {
+	if value[bool](r.session, r.Target, `SELECT ((SELECT %s(s.%s) FROM %s s WHERE %s) %s
+		(SELECT last_value::numeric + is_called::int * %d FROM %s)) IS TRUE`,
+		extreme, c.Name, t.rows.name, isActive, beyond, c.Sequence.Increment, c.Sequence.Name) {
 		last := value[string](r.session, r.Copy, "SELECT %s(%s)::bigint::text FROM %s", extreme, c.Name, t.copy.from())
 		r.fail("%s.%s has restored IDs that its sequence would issue again. Run this statement in %s, and repeat the "+
 			"command: SELECT setval(%[4]s, %s(nextval(%[4]s), %[6]s))",

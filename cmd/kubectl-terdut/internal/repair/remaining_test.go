@@ -93,7 +93,7 @@ func TestColumnsThatLookLikeReferences(t *testing.T) {
 	in := newIncident(t, forum+`CREATE TABLE badges (id int, user_id int, "topicId" int, "lastPostId" int)`)
 	in.damage(deleteFirstUser)
 	in.Expect(in.run(firstUser)).To(And(haveNote("no foreign key", `: badges (user_id, "lastPostId").`),
-		haveNote("cannot always be detected", "tables without foreign keys")))
+		haveNote("is not detected", "tables without foreign keys")))
 }
 
 func TestIncompleteComparison(t *testing.T) {

@@ -137,9 +137,10 @@ func (r *repairer) noteRisks() {
 	}
 	unseen := "other columns"
 	if r.restoresRows() {
-		unseen = "tables without foreign keys, the service's own counters"
+		unseen = "tables without foreign keys, the service's own counters,"
 	}
-	r.note("Damage cannot always be detected in %s, rows that are newer than the copy, and reused IDs.", unseen)
+	r.note("Damage to %s or rows that are newer than the copy is not detected.", unseen)
+	r.note("Reused IDs cannot always be detected.")
 }
 
 // explain adds the next step to an error of the server. It omits PostgreSQL's details unless they contain only a foreign

@@ -68,6 +68,10 @@ func (r *repairer) tally(t *table) {
 	if t.rows.isEmpty() && len(references) == 0 {
 		return
 	}
+	if r.restoresRows() && !t.hasSkips && len(references) == 0 {
+		t.change = Change{Table: t.name, Inserted: t.rows.size}
+		return
+	}
 	skipped := fmt.Sprintf("(TABLE %s UNION ALL TABLE %s) s WHERE NOT %s", t.rows.name, t.links, isActive)
 	query := fmt.Sprintf(`(SELECT count(*) FROM %[1]s s WHERE %[3]s), (SELECT count(DISTINCT %[4]s) FROM %[2]s s WHERE %[3]s),
 		(SELECT count(DISTINCT %[4]s) FROM %[5]s)`, t.rows.name, t.links, isActive, originColumn, skipped)

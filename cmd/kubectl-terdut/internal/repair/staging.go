@@ -1,6 +1,9 @@
 package repair
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+)
 
 // A temporary table has columns of the target's table, followed by these. In statements, s is a row of a temporary
 // table, l is a live row of the target, and p is a parent row.
@@ -112,6 +115,15 @@ func (r *repairer) add(t *table, set *rowSet, filter, values string) {
 	set.grow(r.exec(r.Target, `WITH %[1]s AS MATERIALIZED (SELECT %[2]s, %[3]s FROM %[4]s)
 		INSERT INTO %[4]s SELECT s.*, %[5]d%[6]s FROM %[7]s s WHERE %[8]s AND %[9]s; ANALYZE %[4]s`,
 		known.name, originColumn, stepColumn, set.name, set.batches, values, t.inbox, filter, known.lacks()))
+}
+
+// stageInbox turns the whole inbox, which has the given number of rows, into the first batch of rows to write. This
+// saves copying them.
+func (r *repairer) stageInbox(t *table, count int64) {
+	r.exec(r.Target, `DROP TABLE %[1]s; ALTER TABLE %[2]s RENAME TO %[3]s; CREATE TABLE %[2]s (LIKE %[1]s) ON COMMIT DROP;
+		ALTER TABLE %[1]s ADD %[4]s int DEFAULT 0, ADD %[5]s int, ADD %[6]s text, ADD %[7]s text; ANALYZE %[1]s`,
+		t.rows.name, t.inbox, strings.TrimPrefix(t.rows.name, "pg_temp."), stepColumn, referenceColumn, skipColumn, exampleColumn)
+	t.rows.grow(count)
 }
 
 // selected returns the FROM clause for the user's condition. The line break ends a comment in the condition.

@@ -111,7 +111,7 @@ func (r *Result) triggerLines(request Request) []string {
 	list := oneLine(listTriggers(r.Triggers))
 	switch {
 	case !r.Applied:
-		return []string{"These triggers could fire: " + list + ".", triggerAdvice}
+		return []string{"These triggers could fire: " + list + ".", fireAdvice, skipAdvice}
 	case request.Triggers == SkipTriggers:
 		return []string{"These triggers were skipped: " + list + "."}
 	}

@@ -16,9 +16,11 @@ const (
 	SkipTriggers TriggerMode = "skip"
 )
 
-const triggerAdvice = "Choose --triggers=fire if the triggers reverse what the accident's triggers did, as with a counter " +
-	"that the DELETE lowered. Choose --triggers=skip if their work is still in the data, as with a hashed password or after " +
-	"a TRUNCATE; this blocks writes to their tables during the repair."
+const (
+	fireAdvice = "Choose --triggers=fire if they reverse what the accident's triggers did, as with a counter that a DELETE lowered."
+	skipAdvice = "Choose --triggers=skip, which blocks writes to their tables, if their work is still in the data, as with a " +
+		"hashed password or after a TRUNCATE."
+)
 
 // These are bits of pg_trigger.tgtype.
 const (
@@ -102,8 +104,8 @@ func (r *repairer) findTriggers() {
 		}
 	}
 	if r.Apply && len(r.triggers) > 0 && r.Triggers == "" {
-		r.fail("--apply requires --triggers, because these triggers could fire: %s. %s",
-			listTriggers(r.result.Triggers), strings.TrimSuffix(triggerAdvice, "."))
+		r.fail("--apply requires --triggers, because these triggers could fire: %s. %s %s",
+			listTriggers(r.result.Triggers), fireAdvice, strings.TrimSuffix(skipAdvice, "."))
 	}
 }
 

@@ -20,7 +20,7 @@ func TestHashingTrigger(t *testing.T) {
 				"INSERT INTO logins VALUES (1, 'open sesame')")
 			in.damage("DELETE FROM users")
 			undecided := allOf("users", "")
-			in.Expect(in.run(undecided).Text(undecided, "shop")).To(containAll("hash on logins", triggerAdvice))
+			in.Expect(in.run(undecided).Text(undecided, "shop")).To(containAll("hash on logins", fireAdvice, skipAdvice))
 			in.Expect(in.refused(undecided)).To(containAll("requires --triggers", "hash on logins"))
 			in.Expect(in.refused(allOf("users", FireTriggers))).To(containAll("logins", "--triggers=skip"))
 			in.Expect(in.repair(allOf("users", SkipTriggers)).LeavesDamage()).To(BeFalse())
