@@ -65,15 +65,30 @@ func (h *history) checkOutcome() string {
 	h.Expect(result.damagedTables()).To(ContainElements(differing))
 	h.Expect(result.Text(request, "shop")).To(containAll(differing...))
 	hasFired := request.Triggers == FireTriggers && len(result.Triggers) > 0
-	if hasFired || !strings.HasPrefix(accident, "TRUNCATE") {
+	if hasFired || !strings.HasPrefix(accident, "TRUNCATE") || h.mayHaveCycleOfDefaults() {
 		return "damaged"
 	}
 	// A TRUNCATE fires none of these triggers, so the suggested commands must complete every table that has a key.
-	h.followAdvice(result)
+	// In a cycle, the rows that one command skips can depend on a later command.
+	for range rowsPerTable {
+		before := h.rows(h.live)
+		h.followAdvice(result)
+		request.Triggers = SkipTriggers
+		result = h.run(request)
+		if slices.Equal(h.rows(h.live), before) {
+			break
+		}
+	}
 	for _, n := range h.differingTables(triggers != "") {
 		h.Expect(slices.ContainsFunc(h.tables, func(t *randomTable) bool { return t.name.display() == n && len(t.key) == 0 })).To(BeTrue(), n)
 	}
 	return "completed by the suggested commands"
+}
+
+// mayHaveCycleOfDefaults reports whether two foreign keys have ON DELETE SET DEFAULT. A repair neither follows nor clears
+// such a key, so no command can restore rows that depend on each other through two of them.
+func (h *history) mayHaveCycleOfDefaults() bool {
+	return strings.Count(h.foreignKeys(false), "SET DEFAULT") > 1
 }
 
 // createTriggers returns statements that add triggers of the kinds that services use.

@@ -112,8 +112,9 @@ func (r *repairer) survivesWithoutKey(ref *reference) string {
 	if len(t.key) > 0 || ref.OnDelete == cascade {
 		return "false"
 	}
-	if ref.OnDelete == setDefault {
-		return "true"
+	// The service may have changed such a child in any way, so only an empty table proves that it is gone.
+	if ref.keepsChildren() {
+		return fmt.Sprintf("EXISTS (SELECT FROM %s)", t.target.from())
 	}
 	var referring names
 	for _, other := range r.references {
