@@ -159,7 +159,9 @@ func (b repairBench) run(t *testing.T, job, want string) repairRun {
 	return run
 }
 
-func (b repairBench) url(database string) string { return b.server.URL(database, "app", "password", "bench") }
+func (b repairBench) url(database string) string {
+	return b.server.URL(database, "app", "password", "bench")
+}
 
 func (b repairBench) exec(t *testing.T, database, statements string) {
 	g := NewWithT(t)
