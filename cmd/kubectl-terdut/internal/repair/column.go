@@ -22,6 +22,9 @@ func (r *repairer) planColumns(t *table) {
 	}
 	r.prepare(t, layout)
 	matched := r.loadValues(t, slices.Concat(loaded, wrongColumns), values, r.selected(t))
+	if len(others) == 0 {
+		r.stageRestorable(t, slices.Concat(loaded, wrongColumns), matched)
+	}
 
 	staged := []string{loaded.of("s"), others.of("l"), wrongColumns.of("s"), "s." + originColumn}
 	reason := "CASE WHEN false THEN ''"
@@ -31,13 +34,33 @@ func (r *repairer) planColumns(t *table) {
 		reason += when + literal(r.columns[i].display()+" has neither the copy's value nor the wrong value")
 		example += when + fmt.Sprintf("quote_nullable(l.%s::text)", r.columns[i])
 	}
-	t.rows.grow(r.exec(r.Target, "INSERT INTO %s SELECT %s, 0, NULL, %s END, %s END FROM %s s JOIN %s l ON %s WHERE %s; ANALYZE %[1]s",
+	count := r.exec(r.Target, "INSERT INTO %s SELECT %s, 0, NULL, %s END, %s END FROM %s s JOIN %s l ON %s WHERE %s; ANALYZE %[1]s",
 		t.rows.name, strings.Join(slices.DeleteFunc(staged, func(list string) bool { return list == "" }), ", "),
-		reason, example, t.inbox, t.target.from(), t.match(), r.columns.differ()))
+		reason, example, t.inbox, t.target.from(), t.match(), r.columns.differ())
+	t.rows.grow(count)
+	t.hasSkips = count > 0
 	r.result.Matched += matched
 	if t.rows.size < matched {
 		r.result.Missing += value[int64](r.session, r.Target, "SELECT count(*) FROM %s s WHERE %s", t.inbox, t.isMissing())
 	}
+}
+
+// stageRestorable saves copying the inbox if nearly all of its rows have the wrong value. It stages those rows in place,
+// and leaves the exceptions in the inbox. The search ends early if it finds many exceptions.
+func (r *repairer) stageRestorable(t *table, columns names, size int64) {
+	limit := size / 10
+	exceptions := r.exec(r.Target, `WITH "repair:found" AS MATERIALIZED (
+			SELECT * FROM %s s WHERE NOT EXISTS (SELECT FROM %s l WHERE %s AND %s AND %s))
+		INSERT INTO %s TABLE "repair:found" LIMIT %d + 1`,
+		t.inbox, t.target.from(), t.match(), r.columns.differ(), r.mayRestoreAll(), t.others.name, limit)
+	if exceptions > limit {
+		return
+	}
+	if exceptions > 0 {
+		r.exec(r.Target, "ANALYZE %[1]s; DELETE FROM %[2]s WHERE %[3]s IN (SELECT %[3]s FROM %[1]s)", t.others.name, t.inbox, originColumn)
+	}
+	r.stageInbox(t, size-exceptions)
+	r.exec(r.Target, "INSERT INTO %s SELECT %s, %s FROM %s; ANALYZE %[1]s", t.inbox, columns, originColumn, t.others.name)
 }
 
 // constrainedWith returns the columns that share a constraint with a restored column. The remaining columns are not

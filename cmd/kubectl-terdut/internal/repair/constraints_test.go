@@ -23,6 +23,17 @@ func TestColumnsThatShareACheck(t *testing.T) {
 	in.Expect(in.refused(Request{Table: "orders", Where: "true", Columns: []string{"status", "status"}})).To(ContainSubstring("twice"))
 }
 
+func TestColumnThatIsWrongInNearlyEveryRow(t *testing.T) {
+	in := newIncident(t, fmt.Sprintf(shuffledAccounts, 100))
+	in.damage("UPDATE accounts SET plan = 'free' WHERE id > 1")
+	in.serve("UPDATE accounts SET plan = 'trial' WHERE id = 2; DELETE FROM accounts WHERE id = 3")
+	result := in.run(undoPlan)
+	in.Expect(result.Missing).To(BeEquivalentTo(1))
+	in.Expect(result.Tables).To(ConsistOf(Change{Table: "accounts", Updated: 97, Skipped: 1}))
+	in.Expect(result.Skips).To(ConsistOf(skipped("accounts", "neither", "(2)")))
+	in.expectExact()
+}
+
 func TestColumnThatRefersToItsOwnTable(t *testing.T) {
 	in := newIncident(t, `CREATE TABLE a (id int PRIMARY KEY, code text UNIQUE, parent text REFERENCES a (code));
 		INSERT INTO a VALUES (1, 'x', NULL), (2, 'y', 'x')`)

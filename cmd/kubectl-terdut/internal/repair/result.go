@@ -68,8 +68,8 @@ func (r *repairer) tally(t *table) {
 	if t.rows.isEmpty() && len(references) == 0 {
 		return
 	}
-	if r.restoresRows() && !t.hasSkips && len(references) == 0 {
-		t.change = Change{Table: t.name, Inserted: t.rows.size}
+	if !t.hasSkips && len(references) == 0 {
+		r.setChange(t, t.rows.size, 0, 0)
 		return
 	}
 	skipped := fmt.Sprintf("(TABLE %s UNION ALL TABLE %s) s WHERE NOT %s", t.rows.name, t.links, isActive)
@@ -82,15 +82,19 @@ func (r *repairer) tally(t *table) {
 	if r.err != nil {
 		return
 	}
-	t.change = Change{Table: t.name, Inserted: counts[0], Relinked: counts[1], Skipped: counts[2]}
-	if !r.restoresRows() {
-		t.change = Change{Table: t.name, Updated: counts[0], Skipped: counts[2]}
-	}
+	r.setChange(t, counts[0], counts[1], counts[2])
 	for i, ref := range references {
 		ref.activeLinks = counts[3+i]
 	}
 	if t.change.Skipped > 0 {
 		r.listSkips(t, skipped)
+	}
+}
+
+func (r *repairer) setChange(t *table, written, relinked, skipped int64) {
+	t.change = Change{Table: t.name, Inserted: written, Relinked: relinked, Skipped: skipped}
+	if !r.restoresRows() {
+		t.change = Change{Table: t.name, Updated: written, Skipped: skipped}
 	}
 }
 

@@ -31,7 +31,7 @@ type staging struct {
 	rows, others rowSet
 	// isCompared is true if the plan depends on matching the table's keys between the databases.
 	isCompared bool
-	// hasSkips is true if some entries of rows are skipped.
+	// hasSkips is false if no entry of rows is skipped.
 	hasSkips bool
 	// change and skips are the table's part of the result.
 	change Change

@@ -138,6 +138,7 @@ func (r *repairer) update(t *table, temporary, filter string, columns names, gua
 		t.target.from(), columns.each("%[1]s = s.%[1]s", ", "), temporary, filter, t.match(), guard,
 		originColumn, skipColumn, exampleColumn, t.key, planned)
 	if prevented > 0 {
+		t.hasSkips = true
 		r.overtaken = append(r.overtaken, t)
 	}
 	return planned - prevented
