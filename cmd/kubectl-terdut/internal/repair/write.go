@@ -129,14 +129,14 @@ func (r *repairer) update(t *table, temporary, filter string, columns names, gua
 	filter += " AND " + isActive
 	prevented := r.exec(r.Target, `SET LOCAL enable_hashjoin = off; SET LOCAL enable_material = off;
 		WITH "repair:done" AS (
-			UPDATE %[1]s l SET %[2]s FROM (SELECT * FROM %[3]s s WHERE %[4]s ORDER BY %[10]s OFFSET 0) s
-			WHERE %[5]s AND %[6]s RETURNING s.%[7]s)
+			UPDATE %[1]s l SET %[2]s FROM (SELECT %[10]s FROM %[3]s s WHERE %[4]s ORDER BY %[7]s OFFSET 0) s
+			WHERE %[5]s AND %[6]s RETURNING %[7]s)
 		UPDATE %[3]s s SET %[8]s = 'a concurrent write or a trigger prevented the update', %[9]s = NULL
 		WHERE (SELECT count(*) FROM "repair:done") < %[11]d AND %[4]s
-			AND s.%[7]s IN (SELECT %[7]s FROM %[3]s s WHERE %[4]s EXCEPT TABLE "repair:done");
+			AND (%[7]s) IN (SELECT %[7]s FROM %[3]s s WHERE %[4]s EXCEPT TABLE "repair:done");
 		RESET enable_hashjoin; RESET enable_material`,
 		t.target.from(), columns.each("%[1]s = s.%[1]s", ", "), temporary, filter, t.match(), guard,
-		originColumn, skipColumn, exampleColumn, t.key, planned)
+		t.key.of("s"), skipColumn, exampleColumn, t.key.with(columns).with(numbered("wrong", len(r.Wrong))), planned)
 	if prevented > 0 {
 		t.hasSkips = true
 		r.overtaken = append(r.overtaken, t)
