@@ -13,31 +13,33 @@ func TestBadInput(t *testing.T) {
 	in := newIncident(t, forum+`CREATE FUNCTION purge() RETURNS bool LANGUAGE sql AS 'DELETE FROM views; SELECT true';
 		ALTER TABLE posts ADD half float8 GENERATED ALWAYS AS (score / 2) STORED`)
 	in.damage(deleteFirstUser + "; DROP TABLE reports")
-	for request, want := range map[Request]string{
-		{Table: "user", Where: "true"}:                                        `no table "user"`,
-		{Table: "users; DROP TABLE views", Where: "true"}:                     "no table",
-		{Table: "reports", Where: "true"}:                                     tableGuide,
-		{Table: "users", Where: "true", Column: "email = ''"}:                 "Choose from: id, email",
-		{Table: "posts", Where: "true", Column: "half"}:                       "generated",
-		{Table: "users", Where: "name = 1"}:                                   "--where",
-		{Table: "users", Where: "id = 1; DELETE FROM views"}:                  "--where",
-		{Table: "users", Where: "false) OR (true"}:                            "--where",
-		{Table: "users", Where: "true) TO STDOUT; COMMIT; DELETE FROM views"}: "--where",
-		{Table: "users", Where: "id"}:                                         "boolean",
-		{Table: "users", Where: "purge()"}:                                    "read-only",
-		{Table: "users", Where: "nextval('users_id_seq') > 0"}:                "read-only",
-		{Table: "users", Where: "1 / (id - 3) = 0"}:                           "division by zero",
-		{Table: "users", Where: "true", Column: "email", Wrong: "'a', 'b'"}:   "--wrong",
-		{Table: "users", Where: "true", Column: "email", Wrong: "purge()"}:    "read-only",
+	for request, want := range map[*Request]string{
+		{Table: "user", Where: "true"}:                                                           `no table "user"`,
+		{Table: "users; DROP TABLE views", Where: "true"}:                                        "no table",
+		{Table: "reports", Where: "true"}:                                                        tableGuide,
+		{Table: "users", Where: "true", Columns: []string{"email = ''"}}:                         "Choose from: id, email",
+		{Table: "posts", Where: "true", Columns: []string{"half"}}:                               "generated",
+		{Table: "users", Where: "name = 1"}:                                                      "--where",
+		{Table: "users", Where: "id = 1; DELETE FROM views"}:                                     "--where",
+		{Table: "users", Where: "false) OR (true"}:                                               "--where",
+		{Table: "users", Where: "true) TO STDOUT; COMMIT; DELETE FROM views"}:                    "--where",
+		{Table: "users", Where: "id"}:                                                            "boolean",
+		{Table: "users", Where: "purge()"}:                                                       "read-only",
+		{Table: "users", Where: "nextval('users_id_seq') > 0"}:                                   "read-only",
+		{Table: "users", Where: "1 / (id - 3) = 0"}:                                              "division by zero",
+		{Table: "users", Where: "true", Columns: []string{"email"}, Wrong: []string{"'a', 'b'"}}: "--wrong",
+		{Table: "users", Where: "true", Columns: []string{"email"}, Wrong: []string{"purge()"}}:  "read-only",
 	} {
-		in.Expect(in.refused(request)).To(ContainSubstring(want), "%+v", request)
+		in.Expect(in.refused(*request)).To(ContainSubstring(want), "%+v", request)
 	}
 }
 
+// TestNewConstraintRollsBack uses a constraint on a new column, which cannot be evaluated before the insertion.
 func TestNewConstraintRollsBack(t *testing.T) {
 	in := newIncident(t, forum)
-	in.damage(deleteFirstUser + "; ALTER TABLE comments ADD CHECK (id > 5)")
-	in.Expect(in.refused(firstUser)).To(containAll("nothing was written", "comments", "exclude the row with --where"))
+	in.damage(deleteFirstUser + "; ALTER TABLE users ADD first int DEFAULT 1, ADD CHECK (id > first)")
+	in.Expect(in.refused(firstUser)).To(And(containAll("nothing was written", "users", "exclude the row with --where"),
+		Not(ContainSubstring("1@example.com"))))
 }
 
 func TestRowLevelSecurityHidesNothingSilently(t *testing.T) {
@@ -85,12 +87,12 @@ func TestInterruption(t *testing.T) {
 		"lock timeout":    func(*blockedRepair) {},
 	} {
 		in.damage(deleteFirstUser)
-		damaged := in.rows(in.live)
+		before := in.rows(in.live)
 		b := in.block("SELECT FROM reports FOR UPDATE", firstUser)
 		interrupt(b)
 		in.Expect(<-b.ended).To(MatchError(ContainSubstring("nothing was written")), name)
 		in.exec(b.writer, "ROLLBACK")
-		in.Expect(in.rows(in.live)).To(Equal(damaged), name)
+		in.Expect(in.rows(in.live)).To(Equal(before), name)
 		in.repair(firstUser)
 		in.expectExact()
 	}
@@ -104,7 +106,7 @@ func TestConcurrentWritesWin(t *testing.T) {
 	}{
 		{
 			"UPDATE posts SET score = 0", "UPDATE posts SET score = 7 WHERE id = 2",
-			Request{Table: "posts", Where: "true", Column: "score", Wrong: "0"},
+			Request{Table: "posts", Where: "true", Columns: []string{"score"}, Wrong: []string{"0"}},
 		},
 		{deleteFirstUser, "UPDATE reports SET post_id = 3 WHERE id = 2", firstUser},
 	} {
