@@ -51,6 +51,7 @@ func TestDashboards(t *testing.T) {
 	w := newWorld(t, "dashboards")
 	w.install("--set=modules.steward.enabled=true", "--set=modules.tend.enabled=true", "--set=metrics.dashboards.enabled=true",
 		"--set=leaseSuffix=blue")
+	defer w.addUnstagedDatabase()()
 	targets, stops := map[string]string{}, []func(){}
 	for _, name := range []string{release, release + "-steward", release + "-tend"} {
 		address := process.FreeAddress("127.0.0.1")
@@ -85,6 +86,22 @@ func TestDashboards(t *testing.T) {
 		stop()
 	}
 	w.run("uninstall")
+}
+
+// addUnstagedDatabase creates a retained database whose image catalog is missing. It returns a function that removes the
+// database and its CRD.
+func (w *world) addUnstagedDatabase() (remove func()) {
+	w.t.Helper()
+	const definition = root + "/test/integration/crds/postgresql.cnpg.io_clusters.yaml"
+	const database = `{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: old-db, namespace: %s,
+  labels: {app.kubernetes.io/managed-by: terdut-operator}, annotations: {terdut.ryuvia.com/owner: Application/old}},
+  spec: {instances: 1, imageCatalogRef: {apiGroup: postgresql.cnpg.io, kind: ClusterImageCatalog, name: missing, major: 18}}}`
+	w.mustKubectl("apply", "--server-side", "-f", definition)
+	w.awaitDefinitions()
+	w.kubectl(fmt.Sprintf(database, w.oncall), "apply -f -")
+	w.mustKubectl("patch", "clusters.postgresql.cnpg.io/old-db", "-n", w.oncall, "--subresource=status", "--type=merge",
+		"-p", `{"status": {"currentPrimary": "old-db-1"}}`)
+	return func() { w.mustKubectl("delete", "-f", definition) }
 }
 
 // problems creates unhealthy resources: an unreachable server, a team that cannot page, an Application without pods,
