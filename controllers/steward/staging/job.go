@@ -2,20 +2,16 @@ package staging
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
-	metav1ac "k8s.io/client-go/applyconfigurations/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -23,9 +19,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// TestScript creates a throwaway database with the locale, libraries and extensions of the real one. An image that
+// testScript creates a throwaway database with the locale, libraries and extensions of the real one. An image that
 // lacks an extension's library would otherwise start and become ready, while the queries that need it fail.
-const TestScript = `set -e
+const testScript = `set -e
 initdb --pgdata=/tmp/test --username=postgres --no-sync --encoding=UTF8 --lc-collate="$COLLATE" --lc-ctype="$CTYPE"
 for name in $EXTENSIONS; do echo "CREATE EXTENSION IF NOT EXISTS \"$name\" CASCADE"; done |
   postgres --single -D /tmp/test -c exit_on_error=on -c shared_buffers=16MB -c shared_preload_libraries="$LIBRARIES" postgres
@@ -68,7 +64,7 @@ func TestJob(
 	resources := corev1.ResourceRequirements{Requests: size, Limits: size.DeepCopy()}
 	child.FitLimitRanges(resources, limitRanges, 1)
 	container := corev1ac.Container().WithName("postgres").WithImage(image).
-		WithCommand("sh", "-c", TestScript).
+		WithCommand("sh", "-c", testScript).
 		WithEnv(
 			child.LiteralEnv("COLLATE", s.collate),
 			child.LiteralEnv("CTYPE", s.ctype),
@@ -105,69 +101,3 @@ func Tests(job *batchv1.Job, app *v1alpha1.Application, cluster *cnpg.Cluster, i
 // testRef identifies the Job that tests a pending image. It belongs to the Cluster, because a retained database has no
 // Application.
 func testRef(cluster *cnpg.Cluster) kinds.Ref { return kinds.Job.Named(cluster.Name + ".image") }
-
-// readTest returns a database's test Job from the cache, or nil if there is none.
-func (r *Reconciler) readTest(ctx context.Context, db *database) (*batchv1.Job, error) {
-	object, err := r.Reader.Get(ctx, db.app, testRef(db.Cluster), r.Reader.Cached)
-	job, _ := object.(*batchv1.Job)
-	return job, err
-}
-
-// testResult returns the state of a database's test. It deletes a test that is out of date.
-func (r *Reconciler) testResult(ctx context.Context, db *database) (State, error) {
-	job, err := r.readTest(ctx, db)
-	isOld := func(since metav1.Time) bool { return r.Reader.Now().Sub(since.Time) >= patience }
-	switch {
-	case job == nil:
-		return Untested, err
-	case job.DeletionTimestamp != nil && isOld(*job.DeletionTimestamp):
-		return TestStuck, nil
-	case job.DeletionTimestamp != nil, !Tests(job, db.app, db.Cluster, db.wanted):
-		return Testing, r.deleteTest(ctx, db)
-	case live.JobCondition(job, batchv1.JobComplete) != nil:
-		return Queued, nil
-	case live.JobCondition(job, batchv1.JobFailed) != nil:
-		return TestFailed, nil
-	case isOld(job.CreationTimestamp):
-		return TestStuck, nil
-	}
-	return Testing, nil
-}
-
-// startTests starts the tests of the next databases in line.
-func (r *Reconciler) startTests(ctx context.Context, all []*database) {
-	running := 0
-	for _, db := range all {
-		if db.state == Untested && running < parallelTests {
-			db.try(func() error { return r.startTest(ctx, db) })
-		}
-		if db.state == Testing {
-			running++
-		}
-	}
-}
-
-func (r *Reconciler) startTest(ctx context.Context, db *database) error {
-	limitRanges, err := r.Reader.LimitRanges(ctx, db.app)
-	if err != nil {
-		return err
-	}
-	job := TestJob(db.app, db.Cluster, testRef(db.Cluster).Name, db.wanted, limitRanges).
-		WithOwnerReferences(metav1ac.OwnerReference().WithAPIVersion(kinds.Cluster.GroupVersion().String()).
-			WithKind(kinds.Cluster.Kind).WithName(db.Name).WithUID(db.UID))
-	// Argo CD would prune an object with this label that the Application does not own.
-	delete(job.Labels, spec.LabelInstance)
-	if err = apply.Create(ctx, r.Client, job); err != nil {
-		return err
-	}
-	db.state = Testing
-	return nil
-}
-
-func (r *Reconciler) deleteTest(ctx context.Context, db *database) error {
-	job, err := r.readTest(ctx, db)
-	if job == nil || job.DeletionTimestamp != nil {
-		return err
-	}
-	return apply.Delete(ctx, r.Client, job, apply.Background)
-}

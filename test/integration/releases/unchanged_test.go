@@ -218,22 +218,9 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		// Alert rules may change, because that does not restart anything.
 		return ""
 	case "AlertmanagerConfig":
-		// The only allowed changes to the route are a repeat interval and, for fixtures before 0.4, a namespace
-		// matcher.
-		before = before.DeepCopy()
-		u.Expect(unstructured.SetNestedField(before.Object, "1h", "spec", "route", "repeatInterval")).To(Succeed())
-		if u.name != "0.2" && u.name != "0.3" {
-			return difference(before, after, "spec")
-		}
-		matchers, _ := field(before, "spec", "route", "matchers").([]any)
-		matchers = append(matchers, map[string]any{"name": "namespace", "matchType": "=", "value": before.GetNamespace()})
-		u.Expect(unstructured.SetNestedSlice(before.Object, matchers, "spec", "route", "matchers")).To(Succeed())
-		return difference(before, after, "spec")
+		return difference(u.upgradedRoute(before), after, "spec")
 	case "TerdutTeam", "TerdutEscalationRule":
-		if !saysDelete(before) {
-			before = before.DeepCopy()
-			u.Expect(unstructured.SetNestedField(before.Object, "Orphan", "spec", "deletionPolicy")).To(Succeed())
-		}
+		before = u.withSafePolicy(before)
 	case "ControllerRevision":
 		return difference(before, after, "data", "revision", "metadata.annotations")
 	case "Ingress":
@@ -254,12 +241,7 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		}
 		return difference(before, after, "spec")
 	case "Cluster", "RabbitmqCluster", "RedisFailover":
-		if isPinned(before, after) {
-			before = before.DeepCopy()
-			unstructured.RemoveNestedField(before.Object, "spec", "imageCatalogRef")
-			u.Expect(unstructured.SetNestedField(before.Object, field(before, "status", "image"), "spec", "imageName")).To(Succeed())
-		}
-		return difference(before, after, identityOfData...)
+		return difference(u.pinnedLike(before, after), after, identityOfData...)
 	}
 	if u.keptAnEdit(before.GetName()) && before.GetKind() == "Application" {
 		before = before.DeepCopy()
@@ -276,6 +258,41 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		}
 	}
 	return strings.Join(paths, ", ")
+}
+
+// upgradedRoute returns a stored AlertmanagerConfig with the only allowed changes to its route: a repeat interval and,
+// for fixtures before 0.4, a namespace matcher.
+func (u upgrade) upgradedRoute(stored *unstructured.Unstructured) *unstructured.Unstructured {
+	config := stored.DeepCopy()
+	u.Expect(unstructured.SetNestedField(config.Object, "1h", "spec", "route", "repeatInterval")).To(Succeed())
+	if u.name != "0.2" && u.name != "0.3" {
+		return config
+	}
+	matchers, _ := field(config, "spec", "route", "matchers").([]any)
+	matchers = append(matchers, map[string]any{"name": "namespace", "matchType": "=", "value": config.GetNamespace()})
+	u.Expect(unstructured.SetNestedSlice(config.Object, matchers, "spec", "route", "matchers")).To(Succeed())
+	return config
+}
+
+// withSafePolicy returns a stored team or rule with the deletion policy that it should have after the upgrade.
+func (u upgrade) withSafePolicy(stored *unstructured.Unstructured) *unstructured.Unstructured {
+	if saysDelete(stored) {
+		return stored
+	}
+	kept := stored.DeepCopy()
+	u.Expect(unstructured.SetNestedField(kept.Object, "Orphan", "spec", "deletionPolicy")).To(Succeed())
+	return kept
+}
+
+// pinnedLike returns a stored Cluster with the image that it ran instead of its catalog, if the upgrade has pinned it.
+func (u upgrade) pinnedLike(before, after *unstructured.Unstructured) *unstructured.Unstructured {
+	if !isPinned(before, after) {
+		return before
+	}
+	pinned := before.DeepCopy()
+	unstructured.RemoveNestedField(pinned.Object, "spec", "imageCatalogRef")
+	u.Expect(unstructured.SetNestedField(pinned.Object, field(before, "status", "image"), "spec", "imageName")).To(Succeed())
+	return pinned
 }
 
 // isPinned reports whether the upgrade has replaced a Cluster's reference to an image catalog.

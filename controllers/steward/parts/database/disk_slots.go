@@ -1,13 +1,11 @@
 package database
 
 import (
-	"context"
 	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
 
-	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
@@ -79,24 +77,6 @@ func renderSlotCheck(app *v1alpha1.Application, snap *live.Snapshot, facts *Fact
 		WithLabels(child.LabelsOf(app, template.Labels[v1alpha1.LabelApplication])).
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(1).WithActiveDeadlineSeconds(300).WithTemplate(template))
 	return []child.Child{{Ref: ref, Object: job, Lifecycle: child.Once}}
-}
-
-// blameSlots returns the text that the status of a full disk adds about its replication slots. The text is empty until
-// the Job has finished, and if the slots are not the cause.
-func blameSlots(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
-	job, _ := snap.Owned(slotCheckRef(app)).(*batchv1.Job)
-	if live.JobCondition(job, batchv1.JobComplete) == nil {
-		return "", nil
-	}
-	attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
-	for i := range attempts {
-		for _, container := range attempts[i].Status.ContainerStatuses {
-			if ended := container.State.Terminated; ended != nil && ended.ExitCode == 0 && container.Name == "postgres" {
-				return describeSlots(snap.Database, ended.Message), nil
-			}
-		}
-	}
-	return "", err
 }
 
 func describeSlots(cluster *cnpg.Cluster, result string) string {

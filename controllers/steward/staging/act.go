@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
@@ -18,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -210,4 +212,34 @@ func (r *Reconciler) event(db *database, eventType, reason, format string, args 
 		about = db.object
 	}
 	status.Emit(r.Recorder, about, eventType, reason, fmt.Sprintf(format, args...))
+}
+
+// patch changes the Cluster in one write, which fails if the Cluster has changed since it was read. It sets the given
+// annotations, and removes those whose value is empty. Unless pin is empty, it also makes that image the pin.
+func (r *Reconciler) patch(ctx context.Context, db *database, pin string, annotations map[string]string) error {
+	isChanged := pin != "" && pin != db.Spec.ImageName
+	for name, value := range annotations {
+		isChanged = isChanged || db.Annotations[name] != value
+	}
+	if !isChanged {
+		return nil
+	}
+	changed := db.object.DeepCopy()
+	for name, value := range annotations {
+		live.Annotate(changed, name, value)
+		if value == "" {
+			unstructured.RemoveNestedField(changed.Object, "metadata", "annotations", name)
+		}
+	}
+	if pin != "" {
+		unstructured.RemoveNestedField(changed.Object, "spec", "imageCatalogRef")
+		if err := unstructured.SetNestedField(changed.Object, pin, "spec", "imageName"); err != nil {
+			return err
+		}
+	}
+	if err := apply.PatchFrom(ctx, r.Client, db.object, changed); err != nil {
+		return err
+	}
+	db.object = changed
+	return db.decode()
 }

@@ -167,36 +167,6 @@ func (r *Reconciler) whyNotNow(ctx context.Context, db *database, source client.
 	return "", nil
 }
 
-// patch changes the Cluster in one write, which fails if the Cluster has changed since it was read. It sets the given
-// annotations, and removes those whose value is empty. Unless pin is empty, it also makes that image the pin.
-func (r *Reconciler) patch(ctx context.Context, db *database, pin string, annotations map[string]string) error {
-	isChanged := pin != "" && pin != db.Spec.ImageName
-	for name, value := range annotations {
-		isChanged = isChanged || db.Annotations[name] != value
-	}
-	if !isChanged {
-		return nil
-	}
-	changed := db.object.DeepCopy()
-	for name, value := range annotations {
-		live.Annotate(changed, name, value)
-		if value == "" {
-			unstructured.RemoveNestedField(changed.Object, "metadata", "annotations", name)
-		}
-	}
-	if pin != "" {
-		unstructured.RemoveNestedField(changed.Object, "spec", "imageCatalogRef")
-		if err := unstructured.SetNestedField(changed.Object, pin, "spec", "imageName"); err != nil {
-			return err
-		}
-	}
-	if err := apply.PatchFrom(ctx, r.Client, db.object, changed); err != nil {
-		return err
-	}
-	db.object = changed
-	return db.decode()
-}
-
 func (db *database) decode() error {
 	err := live.Decode(db.object, &db.Cluster)
 	db.major = db.Spec.Major()
