@@ -120,9 +120,10 @@ linters:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic, desc: a description knows no cluster}
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/report, desc: a description knows no cluster}
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/restart, desc: a description knows no cluster}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/staging, desc: a description knows no cluster}
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts, desc: a description knows no cluster}
         steward-foundations:
-          files: ["**/controllers/steward/{retention,live,child,guard,rollout,traffic,report,restart}/*", "!$test"]
+          files: ["**/controllers/steward/{retention,live,child,guard,rollout,traffic,report,restart,staging}/*", "!$test"]
           list-mode: lax
           deny:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts, desc: a foundation knows no part}

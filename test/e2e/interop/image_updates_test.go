@@ -42,7 +42,7 @@ var _ = Describe("A PostgreSQL update", Label("image-updates"), Ordered, func() 
 	previousRelease := os.Getenv("PREVIOUS_OPERATOR")
 
 	// load loads a variant of the local PostgreSQL. If script is not empty, it runs whenever the server is started, but
-	// not in the image's test.
+	// neither in the image's test nor when CloudNativePG reads a parameter.
 	load := func(ctx context.Context, minor int, script string, without ...string) string {
 		image := cluster.PostgresImage(ctx)
 		image.Name = fmt.Sprintf("terdut-e2e.local/postgresql:%s.%d", major, minor)
@@ -50,7 +50,8 @@ var _ = Describe("A PostgreSQL update", Label("image-updates"), Ordered, func() 
 		if script != "" {
 			bin, err := postgres.Programs()
 			Expect(err).NotTo(HaveOccurred())
-			image.Contents["/bin/postgres"] = fmt.Sprintf("#!/bin/sh\n[ \"$1\" != -D ] || { %s; }\nexec %s/postgres \"$@\"\n", script, bin)
+			const wrapper = "#!/bin/sh\ncase \"$*\" in *' -C '*) ;; '-D '*) %s ;; esac\nexec %s/postgres \"$@\"\n"
+			image.Contents["/bin/postgres"] = fmt.Sprintf(wrapper, script, bin)
 		}
 		cluster.Load(ctx, image)
 		return image.Name
