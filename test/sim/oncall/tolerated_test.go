@@ -158,6 +158,7 @@ func TestKeyThatCannotBeReplaced(t *testing.T) {
 		s.expectCauses(nil)
 		s.Expect(s.teamKey("ops")).To(BeEmpty())
 		s.Expect(s.credentials()).To(And(MatchRegexp("^False "+undeletedAccount+checkServerHint), Not(ContainSubstring(http.MethodPost))))
+		s.edit([]string{opsTeam, "deletionPolicy: Delete"})
 		s.deleteResources(causes{opsTeam: ""})
 	})
 }
