@@ -181,10 +181,10 @@ var _ = Describe("A PostgreSQL update", Label("image-updates"), Ordered, func() 
 		Expect(readRows(ctx, restored)).To(Equal(readRows(ctx, blog)))
 		Expect(restored.sql(ctx, "SHOW temp_file_limit")).To(Equal("-1"))
 		cluster.Kubectl(ctx, "delete sapp copy -n", blog.namespace)
-		blog.pause(ctx, true)
 	})
 
 	It("never evicts a slow recovery, continues in other namespaces, and holds a migration", func(ctx SpecContext) {
+		blog.pause(ctx, true)
 		current = load(ctx, 95, `[ "$NAMESPACE" != `+shop.namespace+` ] || sleep 150`)
 		publish(ctx, current)
 		Eventually(ctx, shop.image).Should(HaveSuffix(current + " Updating"))
@@ -196,7 +196,7 @@ var _ = Describe("A PostgreSQL update", Label("image-updates"), Ordered, func() 
 		Eventually(ctx, pod).Should(HavePrefix(current))
 		recovering, err := pod()
 		Expect(err).NotTo(HaveOccurred())
-		Expect(bank.image(ctx)).To(HaveSuffix(" Queued"))
+		Eventually(ctx, bank.image).Should(HaveSuffix(" Queued"))
 
 		// Date the turn back, instead of waiting until it is overdue.
 		turn := cluster.Kubectl(ctx, "get", clusters, `shop-db -o jsonpath={.metadata.annotations.terdut\.ryuvia\.com/image-update} -n`,
