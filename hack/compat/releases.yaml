@@ -133,3 +133,7 @@ exceptions:
   - changelog: "The `take-defaults` annotation is ignored"
     changes:
       - "api/steward/v1alpha1 AnnotationTakeDefaults: removed"
+  - changelog: "Deleting a TerdutTeam or a TerdutEscalationRule now keeps it on the server"
+    changes:
+      - "terdutescalationrules.terdut.ryuvia.com/v1alpha1.spec.deletionPolicy: default changed from Delete to Orphan"
+      - "terdutteams.terdut.ryuvia.com/v1alpha1.spec.deletionPolicy: default changed from Delete to Orphan"
