@@ -126,10 +126,11 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 
 	It("leaves doctor nothing to find", func(ctx SpecContext) { reader.followUntil(ctx, "doctor") })
 
-	It("keeps all keys through a detour to an empty database", func(ctx SpecContext) {
+	// A team's own API key is replaced instead, because only the operator uses it.
+	It("keeps the operator's key and the webhook key through a detour to an empty database", func(ctx SpecContext) {
 		keys := func() string {
 			return cluster.Kubectl(ctx, "get secret terdut-operator-credentials -n oncall -o jsonpath={.data.key}") + " " +
-				cluster.Kubectl(ctx, "get secrets -n payments -l app.kubernetes.io/managed-by=terdut-operator -o jsonpath={..data.key}")
+				cluster.Kubectl(ctx, "get secret feeds-terdut-webhook -n payments -o jsonpath={.data.key}")
 		}
 		useDatabase := func(fields string) {
 			cluster.Kubectl(ctx, `patch terdutserver terdut -n oncall --type=merge -p {"spec":{"database":{"cnpgClusterRef":{`+fields+`}}}}`)
