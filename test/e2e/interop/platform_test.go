@@ -126,7 +126,7 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 
 	It("leaves doctor nothing to find", func(ctx SpecContext) { reader.followUntil(ctx, "doctor") })
 
-	// A team's own API key is replaced instead, because only the operator uses it.
+	// A team's own API key does not return. The operator issues a new one.
 	It("keeps the operator's key and the webhook key through a detour to an empty database", func(ctx SpecContext) {
 		keys := func() string {
 			return cluster.Kubectl(ctx, "get secret terdut-operator-credentials -n oncall -o jsonpath={.data.key}") + " " +
