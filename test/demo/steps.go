@@ -204,10 +204,10 @@ func (d *demo) remove(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if len(teams) > 0 {
-		return fmt.Errorf("the teams %v still exist on the server after their TerdutTeams were deleted", teams)
+	if len(teams) != 1 {
+		return fmt.Errorf("the server has the teams %v, but should keep the team of the deleted TerdutTeam", teams)
 	}
-	say("The operator has also deleted the team on the server.")
+	say("The server keeps the team and its history, because the manifest does not say deletionPolicy: Delete.")
 	return d.run(ctx,
 		"delete terdut --all -n platform-oncall",
 		"delete tapp/payments-api namespace/payments namespace/platform-oncall",

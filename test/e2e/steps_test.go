@@ -183,7 +183,7 @@ func deleteAndApply(ctx context.Context) {
 	g := NewWithT(GinkgoT())
 	teams, err := open(g, operatorKey(ctx, g)).ListTeams(ctx)
 	Expect(err).NotTo(HaveOccurred())
-	Expect(teams).To(BeEmpty())
+	Expect(teams).To(HaveLen(1), "the team is kept by default")
 	kubectl(ctx, "delete terdut --all --timeout=5m -n", platform)
 	kubectl(ctx, "apply --server-side --force-conflicts -k", sample)
 	// Reapplying the sample also resets the Secret to the original database password, so the database must match it.

@@ -63,7 +63,7 @@ var _ = Describe("A PostgreSQL update", Label("image-updates"), Ordered, func() 
 	create := func(ctx context.Context, app application, tier, database string) {
 		cluster.Apply(ctx, app.namespace, fmt.Sprintf(`{apiVersion: platform.steward.sh/v1alpha1, kind: Application,
 			metadata: {name: %s}, spec: {team: a, owner: a@example.com, tier: %s,
-			database: {version: '%s', size: small, storage: 1Gi, extensions: [pg_trgm], %s}}}`, app.name, tier, major, database))
+			database: {version: '%s', size: small, storage: 256Mi, extensions: [pg_trgm], %s}}}`, app.name, tier, major, database))
 	}
 	install := func(ctx context.Context, flags ...string) {
 		cluster.InstallChart(ctx, append(flags, "--values=testdata/values.yaml",
@@ -220,7 +220,7 @@ var _ = Describe("A PostgreSQL update", Label("image-updates"), Ordered, func() 
 
 	It("has the metrics of an abandoned slot, and names the slot when the disk is full", func(ctx SpecContext) {
 		bank.sql(ctx, "SELECT pg_create_physical_replication_slot('abandoned', true)")
-		for range 40 {
+		for range 10 {
 			bank.sql(ctx, "SELECT pg_logical_emit_message(false, 'a', 'b'), pg_switch_wal()")
 		}
 		metrics := "/api/v1/namespaces/" + bank.namespace + "/pods/bank-db-1:9187/proxy/metrics"
