@@ -179,11 +179,12 @@ func restartControlPlane(ctx context.Context) {
 // deleteAndApply checks that a recreated TerdutServer reuses its existing API key. The operator cannot obtain a new
 // key, because the database already contains users.
 func deleteAndApply(ctx context.Context) {
+	kubectl(ctx, `patch terdutteam payments-team --type=merge -p {"spec":{"deletionPolicy":"Delete"}} -n`, payments)
 	kubectl(ctx, "delete terdut --all --timeout=5m -n", payments)
 	g := NewWithT(GinkgoT())
 	teams, err := open(g, operatorKey(ctx, g)).ListTeams(ctx)
 	Expect(err).NotTo(HaveOccurred())
-	Expect(teams).To(HaveLen(1), "the team is kept by default")
+	Expect(teams).To(BeEmpty())
 	kubectl(ctx, "delete terdut --all --timeout=5m -n", platform)
 	kubectl(ctx, "apply --server-side --force-conflicts -k", sample)
 	// Reapplying the sample also resets the Secret to the original database password, so the database must match it.
