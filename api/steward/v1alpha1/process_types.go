@@ -42,7 +42,7 @@ type Process struct {
 	// inherited one.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
-	// +kubebuilder:validation:XValidation:rule="!('app.kubernetes.io/name' in self || 'app.kubernetes.io/instance' in self || 'app.kubernetes.io/managed-by' in self || 'platform.steward.sh/application' in self || 'platform.steward.sh/process-of' in self || 'platform.steward.sh/volume' in self)",message="podLabels contains a key that is reserved for the operator. Do not set name, instance or managed-by under app.kubernetes.io/, or application, process-of or volume under platform.steward.sh/"
+	// +kubebuilder:validation:XValidation:rule="!('app.kubernetes.io/instance' in self || 'app.kubernetes.io/managed-by' in self || 'platform.steward.sh/application' in self || 'platform.steward.sh/process-of' in self || 'platform.steward.sh/volume' in self)",message="podLabels contains a key that is reserved for the operator. Do not set instance or managed-by under app.kubernetes.io/, or application, process-of or volume under platform.steward.sh/"
 	PodLabels map[string]string `json:"podLabels,omitempty"`
 	// podAnnotations are added to the pod annotations inherited from the workload. An annotation with the same key
 	// overrides the inherited one.

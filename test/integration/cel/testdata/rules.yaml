@@ -730,12 +730,13 @@
     - spec: {workload: {sidecars: [{name: a, image: a, runOnce: true, ports: [{name: a, containerPort: 1}]}]}}
 
 - base: application
-  says: the labels app.kubernetes.io/name, app.kubernetes.io/instance, app.kubernetes.io/managed-by and platform.steward.sh/*
+  says: the labels app.kubernetes.io/instance, app.kubernetes.io/managed-by and platform.steward.sh/*
   pass:
     - spec: {workload: {podLabels: {a: b}}}
+    - spec: {workload: {podLabels: {app.kubernetes.io/name: b}}}
   fail:
     - spec: {workload: {podLabels: {platform.steward.sh/application: b}}}
-    - spec: {workload: {podLabels: {app.kubernetes.io/name: b}}}
+    - spec: {workload: {podLabels: {app.kubernetes.io/instance: b}}}
 
 - base: application
   says: annotations with the prefix platform.steward.sh/ are reserved for the operator
@@ -748,6 +749,7 @@
   says: podLabels contains a key that is reserved for the operator
   pass:
     - spec: {migration: {args: [a], podLabels: {sidecar.istio.io/inject: "false"}}}
+    - spec: {workers: [{name: a, podLabels: {app.kubernetes.io/name: b}}]}
   fail:
     - spec: {migration: {args: [a], podLabels: {platform.steward.sh/application: b}}}
     - spec: {workers: [{name: a, podLabels: {app.kubernetes.io/instance: b}}]}
