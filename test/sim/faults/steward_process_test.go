@@ -49,6 +49,15 @@ func processScenarios() []scenario {
 			patch(workerDeployment, "spec: {replicas: 0}"), expectField(workerDeployment, "{.spec.replicas}", "0"),
 			expectReady(shopApplication),
 		}},
+		{name: "job-alone", before: steps{apply(namespacesYAML)}, steps: steps{
+			applyApplication("shop",
+				`workload: {image: "example.com/shop:1", replicas: 0}, jobs: [{name: tidy, schedule: "0 3 * * *"}]`),
+			expectCondition(shopApplication, "Ready", "True Ready"), expectField(shopApplication, "{.status.phase}", "Ready"),
+			expectMessage("WorkloadReady", "does not stop the scheduled jobs"),
+			expectField(tidyCronJob, "{.spec.suspend}", "false"), expectAbsent("Service platform/shop"),
+			release("2"), expectCondition(shopApplication, "Ready", "True Ready"),
+			expectField(tidyCronJob, "{..containers[0].image}", "example.com/shop:2"),
+		}},
 		{name: "job-fails", before: start, steps: steps{
 			patch(tidyCronJob, "status: {lastScheduleTime: '2000-01-01T03:00:00Z'}"),
 			expectCondition(shopApplication, "JobsReady", "False JobFailed"), expectReady(shopApplication),
