@@ -145,6 +145,6 @@ const (
 	EventRestored = "Restored"
 	// EventRescheduled reports that the operator replaced a Pending pod that was waiting for the node of the volume.
 	EventRescheduled = "Rescheduled"
-	// EventAdopted reports that the Application has taken over an existing Deployment or Service.
+	// EventAdopted reports that the Application has taken over an existing Deployment, Service or ServiceAccount.
 	EventAdopted = "Adopted"
 )

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/adoption"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
@@ -102,7 +103,7 @@ func observe(
 	migration.Announce(w, app, snap, choice)
 	backup.RequeueForKeyAlert(w, app, snap, &facts.Keys)
 	for _, p := range parts(ctx, reader, app, snap, choice, facts, rep) {
-		message, err := p.state(app, rep)
+		message, err := p.state(app, snap, rep)
 		var problem *status.Error
 		switch {
 		case errors.As(err, &problem) && !countsForReady(app, p, problem):
@@ -152,9 +153,10 @@ func warn(w *status.Writer, warnings map[string][]warning.Warning) {
 
 // state returns the first error among the part's children that is not a harmless wait (see isExpectedWait). If there is
 // none, it returns the result of the part's observe function.
-func (p part) state(app *v1alpha1.Application, rep *report.Report) (string, error) {
-	for _, res := range rep.Results {
-		if res.Condition != p.condition || res.Err == nil {
+func (p part) state(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
+	for i := range rep.Results {
+		res := &rep.Results[i]
+		if res.Condition != p.condition || res.Err == nil || adoption.AwaitsNewPods(app, snap, res) {
 			continue
 		}
 		if err := problemOfPart(res.Err, p); !isExpectedWait(app, rep, err) {

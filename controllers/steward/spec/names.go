@@ -5,6 +5,8 @@ import (
 	"encoding/hex"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -12,6 +14,7 @@ import (
 
 const (
 	// LabelName is the label that contains the name of the Application on the objects that the operator creates for it.
+	// A pod may have another value from podLabels, so do not select the pods of a process by it.
 	LabelName = "app.kubernetes.io/name"
 	// LabelInstance is a label that contains the name of the Application, like LabelName. It is omitted from objects
 	// that outlive the Application, because Argo CD prunes by this label.
@@ -43,6 +46,11 @@ func Selector(deployment string) map[string]string {
 // single-instance cache.
 func OwnPods(app *v1alpha1.Application) map[string]string {
 	return map[string]string{LabelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager}
+}
+
+// HasAdoptAnnotation reports whether an Application requests an adoption, or whether a ServiceAccount permits one.
+func HasAdoptAnnotation(o metav1.Object) bool {
+	return o.GetAnnotations()[v1alpha1.AnnotationAdopt] == "true"
 }
 
 // MigrationJob returns a reference to the migration Job. The Job has the same name in every revision, so that two

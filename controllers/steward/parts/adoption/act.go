@@ -5,7 +5,6 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -20,10 +19,12 @@ import (
 // stepInterval is the requeue delay between two steps of an adoption when nothing blocks it.
 const stepInterval = 2 * time.Second
 
-// Adopt performs the next step of taking over an existing Deployment and Service, if the Application has the adopt
-// annotation. The first step deletes the old Deployment and leaves its pods running. The second step takes ownership of
-// the Service. It must wait until the operator's own Deployment exists, because the operator prunes its Service while
-// the Deployment belongs to another owner.
+// Adopt performs the next step of taking over a running service, if the Application has the adopt annotation:
+//
+//  1. Take ownership of the ServiceAccount, which the operator's own Deployment needs.
+//  2. Delete the old Deployment, and leave its pods running.
+//  3. Take ownership of the Service. This waits until the new pods have replaced the old ones, because the rendered
+//     Service targets port names that the old pods may not define.
 func Adopt(
 	ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier,
 	app *v1alpha1.Application, snap *live.Snapshot, done child.Results,
@@ -33,14 +34,15 @@ func Adopt(
 	}
 	old, obstacle, err := readAdoptee(ctx, reader, app, snap)
 	switch {
-	// An obstacle is not returned here, because it is already reported as the name conflict of the Deployment or
-	// Service.
+	// An obstacle is not returned here, because it is already reported as the name conflict of an old object.
 	case err != nil, obstacle != nil:
 		return err
+	case old.Account != nil:
+		err = own(ctx, w, applier, app, done, kinds.ServiceAccount, old.Account)
 	case old.Deployment != nil && old.Deployment.DeletionTimestamp == nil:
 		err = orphanPods(ctx, w, old.Deployment)
-	case old.Service != nil && snap.Workload.Deployment != nil:
-		err = ownService(ctx, w, applier, app, done, old.Service)
+	case old.Service != nil && hasNewPods(snap):
+		err = own(ctx, w, applier, app, done, kinds.Service, old.Service)
 	}
 	return status.Rejected(err, v1alpha1.ConditionWorkloadReady, "the adoption")
 }
@@ -60,27 +62,28 @@ func orphanPods(ctx context.Context, w *status.Writer, old *appsv1.Deployment) e
 	return nil
 }
 
-// ownService makes the Application the controller of the existing Service, and then applies the rendered Service. It
-// fails if the Service has changed since it was checked for obstacles.
-func ownService(
+// own makes the Application the controller of an existing object, and then applies the rendered child of that name. It
+// fails if the object has changed since it was checked for obstacles.
+func own(
 	ctx context.Context, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, done child.Results,
-	old *corev1.Service,
+	kind *kinds.Kind, old client.Object,
 ) error {
 	if err := w.CheckFresh(ctx); err != nil {
 		return err
 	}
 	owner := metav1.NewControllerRef(app, v1alpha1.SchemeGroupVersion.WithKind("Application"))
-	err := apply.Patch(ctx, w.Client, old.DeepCopy(), func(o *corev1.Service) {
-		o.OwnerReferences = append(o.OwnerReferences, *owner)
+	err := apply.Patch(ctx, w.Client, old.DeepCopyObject().(client.Object), func(o client.Object) {
+		o.SetOwnerReferences(append(o.GetOwnerReferences(), *owner))
 	})
 	if err != nil {
 		return err
 	}
-	w.Event(v1alpha1.EventAdopted, "adopted Service %s", old.Name)
+	ref := kind.Named(old.GetName())
+	w.Event(v1alpha1.EventAdopted, "adopted %s", ref)
 	w.RequeueAfter(stepInterval)
-	// Apply the Service now. The next reconcile would apply it too, but would report the fields set by the previous
-	// tool as drift.
-	rendered := done.Find(kinds.Service.Named(old.Name))
+	// Apply the child now. The next reconcile would apply it too, but would report the fields set by the previous tool
+	// as drift.
+	rendered := done.Find(ref)
 	if rendered == nil {
 		return nil
 	}

@@ -2,4 +2,7 @@ package adoption
 
 type Adoptee = adoptee
 
-var CannotAdopt = cannotAdopt
+var (
+	CannotAdopt = cannotAdopt
+	SelectorsOf = selectorsOf
+)

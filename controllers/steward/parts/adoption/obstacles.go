@@ -29,7 +29,7 @@ import (
 // normal rollout.
 //
 // The label on the pods and in the Service's selector also proves that a user who may modify these objects has agreed
-// to the adoption.
+// to the adoption. A ServiceAccount needs the adopt annotation as that proof, because the new pods gain its permissions.
 
 // Argo CD and Flux use this annotation and this label to track the objects that they revert and prune.
 const (
@@ -37,11 +37,13 @@ const (
 	labelFlux        = "kustomize.toolkit.fluxcd.io/name"
 )
 
-// adoptee holds the Deployment and the Service that have the Application's name but do not belong to it yet. Either may
-// be nil.
+// adoptee holds the objects that have the Application's name but do not belong to it yet. Each may be nil.
 type adoptee struct {
 	Deployment *appsv1.Deployment
 	Service    *corev1.Service
+	Account    *metav1.PartialObjectMetadata
+	// Selectors lists the other objects that select pods by label. It is read only while the old Deployment exists.
+	Selectors []podSelector
 }
 
 // cannotAdopt returns a problem if adopting the old objects now could interrupt the service. It returns nil if the
@@ -53,16 +55,24 @@ func cannotAdopt(app *v1alpha1.Application, snap *live.Snapshot, old adoptee) *s
 		}
 	}
 	if old.Service != nil {
-		if obstacle := cmp.Or(otherManager(old.Service.ObjectMeta), serviceObstacle(app, old)); obstacle != "" {
+		if obstacle := cmp.Or(otherManager(old.Service.ObjectMeta), serviceObstacle(app, old.Service)); obstacle != "" {
 			return notAdopted(kinds.Service.Named(app.Name), obstacle)
 		}
 	}
-	switch {
-	case old.Deployment == nil, old.Deployment.DeletionTimestamp != nil:
+	if old.Account != nil {
+		if obstacle := cmp.Or(otherManager(old.Account.ObjectMeta), accountObstacle(app, old.Account)); obstacle != "" {
+			return notAdopted(kinds.ServiceAccount.Named(app.Name), obstacle)
+		}
+	}
+	if old.Deployment == nil || old.Deployment.DeletionTimestamp != nil {
 		return nil
+	}
+	if obstacle := selectorObstacle(app, snap, old); obstacle != "" {
+		return notAdopted(kinds.Deployment.Named(app.Name), obstacle)
+	}
 	// Wait for the rollout to finish. Otherwise old pods without the operator's label would be orphaned and never
 	// replaced.
-	case !pods.RolledOut(old.Deployment):
+	if !pods.RolledOut(old.Deployment) {
 		return spec.Progressing("the rollout of %s to finish before adopting it", kinds.Deployment.Named(app.Name))
 	}
 	return guard.CannotStart(app, snap, spec.WorkloadOf(app))
@@ -105,15 +115,24 @@ func deploymentObstacle(app *v1alpha1.Application, old *appsv1.Deployment) strin
 	return ""
 }
 
+// accountObstacle returns a message if nobody has agreed to the adoption of the ServiceAccount. Otherwise it returns "".
+func accountObstacle(app *v1alpha1.Application, account *metav1.PartialObjectMetadata) string {
+	if spec.HasAdoptAnnotation(account) {
+		return ""
+	}
+	return fmt.Sprintf("it lacks the annotation %s=true. Add this annotation to let the pods of Application %s run "+
+		"with its permissions", v1alpha1.AnnotationAdopt, app.Name)
+}
+
 // serviceObstacle explains why the existing Service would not reach both the old and the new pods during the adoption.
 // It returns "" if it would.
-func serviceObstacle(app *v1alpha1.Application, old adoptee) string {
-	for _, port := range old.Service.Spec.Ports {
-		if obstacle := portObstacle(app, port, old.Deployment); obstacle != "" {
+func serviceObstacle(app *v1alpha1.Application, old *corev1.Service) string {
+	for _, port := range old.Spec.Ports {
+		if obstacle := portObstacle(app, port); obstacle != "" {
 			return fmt.Sprintf("its port %d %s", port.Port, obstacle)
 		}
 	}
-	if !maps.Equal(old.Service.Spec.Selector, spec.Selector(app.Name)) {
+	if !maps.Equal(old.Spec.Selector, spec.Selector(app.Name)) {
 		return fmt.Sprintf("it would not select the new pods. Make %s=%s the Service's only selector",
 			v1alpha1.LabelApplication, app.Name)
 	}
@@ -123,7 +142,7 @@ func serviceObstacle(app *v1alpha1.Application, old adoptee) string {
 // portObstacle explains why a port of the existing Service would not reach both the old and the new pods. It returns ""
 // if it would. The operator takes over a Service port if its number appears in the spec, and leaves any other port
 // unchanged.
-func portObstacle(app *v1alpha1.Application, port corev1.ServicePort, old *appsv1.Deployment) string {
+func portObstacle(app *v1alpha1.Application, port corev1.ServicePort) string {
 	ours := app.Spec.Workload.AllPorts()
 	target := slices.IndexFunc(ours, func(p v1alpha1.Port) bool {
 		return port.TargetPort == intstr.FromString(p.Name) || port.TargetPort == intstr.FromInt32(p.ContainerPort)
@@ -148,27 +167,25 @@ func portObstacle(app *v1alpha1.Application, port corev1.ServicePort, old *appsv
 	case port.Name != ours[same].Name:
 		return fmt.Sprintf("is named %q, which differs from its name in the spec. Use the Service's port name in "+
 			"spec.workload.ports", port.Name)
-	case old != nil && !hasContainerPort(old, port.Name):
-		return fmt.Sprintf("would target the port name %q, which the old pods do not define. Give the container port "+
-			"this name in the old Deployment's pod template", port.Name)
 	}
 	return ""
 }
 
-func hasContainerPort(d *appsv1.Deployment, name string) bool {
-	return slices.ContainsFunc(d.Spec.Template.Spec.Containers, func(c corev1.Container) bool {
-		return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.Name == name })
-	})
+// hasNewPods reports whether the Application's own Deployment is rolled out, and all of its pods are available.
+func hasNewPods(snap *live.Snapshot) bool {
+	d := snap.Workload.Deployment
+	return d != nil && pods.RolledOut(d) && d.Status.AvailableReplicas >= d.Status.Replicas
 }
 
 // isRequested reports whether the Application has a workload and requests an adoption with the adopt annotation.
 func isRequested(app *v1alpha1.Application) bool {
-	return app.Spec.Workload != nil && app.Annotations[v1alpha1.AnnotationAdopt] == "true"
+	return app.Spec.Workload != nil && spec.HasAdoptAnnotation(app)
 }
 
 // workloadNeeds returns the objects that must exist and belong to the Application before the operator can create the
-// workload's Deployment.
+// workload's Deployment. It omits the ServiceAccount, which can be adopted.
 func workloadNeeds(app *v1alpha1.Application, snap *live.Snapshot) []kinds.Ref {
 	workload := process.Child(app, snap, spec.WorkloadOf(app), nil)
-	return slices.Concat(workload.Needs, workload.After)
+	isAccount := func(ref kinds.Ref) bool { return ref.Kind == kinds.ServiceAccount }
+	return slices.DeleteFunc(slices.Concat(workload.Needs, workload.After), isAccount)
 }

@@ -33,13 +33,20 @@ service:
 		"a name of the spec":     {port("name: web, port: 80, targetPort: 8080"), "rename the port in the spec"},
 		"another name":           {port("name: http, port: 8080, targetPort: 8080"), "Use the Service's port name in spec.workload.ports"},
 		"crossed ports":          {port("name: admin, port: 81, targetPort: 8080"), "a different container port"},
-		"unnamed in the old pod": {port("name: admin, port: 81, targetPort: 81"), "the old pods do not define"},
+		"unnamed in the old pod": {port("name: admin, port: 81, targetPort: 81"), ""},
 		"UDP":                    {port("name: web, port: 8080, targetPort: 8080, protocol: UDP"), "is not TCP"},
 
 		"the old selector": {"service: {spec: {selector: {app: shop}}}", "the Service's only selector"},
 		"no label":         {"deployment: {spec: {template: {metadata: {labels: null}}}}", "lack the label"},
 		"more pods":        {"deployment: {spec: {replicas: 8}}", "it has 8 pods, but the Application would keep only 2"},
 		"in a rollout":     {"deployment: {status: {replicas: 3}}", "the rollout of Deployment shop"},
+
+		"a ServiceAccount":            {"account: {}", "ServiceAccount shop is not adopted, because it lacks the annotation"},
+		"an annotated ServiceAccount": {`account: {metadata: {annotations: {platform.steward.sh/adopt: "true"}}}`, ""},
+		"a ServiceAccount of Flux": {
+			`account: {metadata: {annotations: {platform.steward.sh/adopt: "true"}, labels: {kustomize.toolkit.fluxcd.io/name: a}}}`,
+			"Flux manages it",
+		},
 
 		"a controller": {
 			"deployment: {metadata: {ownerReferences: [{kind: Rollout, name: a, controller: true}]}}",

@@ -3,12 +3,16 @@ package adoption
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
+
+var adoptableKinds = []*kinds.Kind{kinds.Deployment, kinds.Service, kinds.ServiceAccount}
 
 // NameConflict returns the problem to report when the name of a child is taken by an object that does not belong to the
 // Application. If that object is being adopted, the problem describes the progress of the adoption.
@@ -19,13 +23,23 @@ func NameConflict(
 	if instead := adviceForData(ref); instead != "" {
 		advice = instead
 	}
-	if ref == kinds.Deployment.Named(app.Name) || ref == kinds.Service.Named(app.Name) {
-		if isRequested(app) {
-			return progress(ctx, reader, app, snap)
-		}
-		advice += ". If it is serving traffic, adopt it instead, as described in docs/services/adopt.md"
+	switch isAdoptable := ref.Name == app.Name && slices.Contains(adoptableKinds, ref.Kind); {
+	case isAdoptable && isRequested(app):
+		return progress(ctx, reader, app, snap)
+	case isAdoptable:
+		advice += ". If a running service uses it, adopt it instead, as described in docs/services/adopt.md"
+	case slices.Contains(kinds.Routes, ref.Kind):
+		advice = "To keep it, remove spec.route. To replace it without downtime, see docs/services/adopt.md"
 	}
 	return status.Conflict("", v1alpha1.ReasonNameConflict, "%s exists and belongs to another owner. %s", ref, advice)
+}
+
+// AwaitsNewPods reports whether a result belongs to a Service whose adoption waits only for the rollout of the workload.
+// The state of that rollout is then more useful to report than the wait.
+func AwaitsNewPods(app *v1alpha1.Application, snap *live.Snapshot, res *child.Result) bool {
+	isWaiting := res.Conflict && status.HasReason(res.Err, v1alpha1.ReasonProgressing)
+	isRollingOut := snap.Workload.Deployment != nil && !hasNewPods(snap)
+	return res.Ref == kinds.Service.Named(app.Name) && isWaiting && isRollingOut
 }
 
 // adviceForData returns what to do about a foreign object that may hold data, or "" for any other object. Such an
@@ -41,7 +55,7 @@ func adviceForData(ref kinds.Ref) string {
 	return ""
 }
 
-// progress returns the problem to report while the adoption of a Deployment or Service is blocked or in progress.
+// progress returns the problem to report while an adoption is blocked or in progress.
 func progress(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	old, obstacle, err := readAdoptee(ctx, reader, app, snap)
 	switch {
@@ -53,8 +67,11 @@ func progress(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 		return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
 			"Deployment %s is being adopted. Its pods keep serving until a rollout has replaced them",
 			app.Name), stepInterval)
+	case old.Account != nil:
+		return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
+			"ServiceAccount %s is being adopted", app.Name), stepInterval)
 	}
 	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
-		"Service %s will be adopted as soon as the new Deployment exists. It keeps its address and ports",
+		"Service %s will be adopted as soon as the new pods are ready. It keeps its address and ports",
 		app.Name), status.PollInterval)
 }

@@ -24,17 +24,10 @@ const (
 // renderConfiguration returns the ServiceAccount and the ConfigMap that the pods of all processes share. It also
 // returns their shared Secret if that has yet to be created.
 func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
-	workload := app.Spec.Workload
-	if workload == nil {
+	if app.Spec.Workload == nil {
 		return nil
 	}
-	account := corev1ac.ServiceAccount(app.Name, app.Namespace).
-		WithLabels(child.Labels(app)).
-		WithAnnotations(workload.ServiceAccountAnnotations).
-		WithAutomountServiceAccountToken(false)
-	if len(workload.ImagePullSecrets) == 0 {
-		account.WithImagePullSecrets(child.LocalReferences(facts.PullSecrets)...)
-	}
+	account := renderAccount(app, facts)
 	variables := renderConfigMap(app, app.Name, appVariables(app))
 	variables.Object.(*corev1ac.ConfigMapApplyConfiguration).WithAnnotations(commandAnnotations(snap))
 	if !createsOwnSecret(app, snap) {
@@ -49,6 +42,22 @@ func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, facts *
 		{Ref: kinds.ServiceAccount.Named(app.Name), Object: account, Needs: []kinds.Ref{kinds.Secret.Named(app.Name)}},
 		variables,
 	}
+}
+
+// renderAccount returns the Application's ServiceAccount. An adopted account keeps its token setting and its pull
+// secrets, because other pods may depend on them. The Application's own pods override the token setting.
+func renderAccount(app *v1alpha1.Application, facts *Facts) *corev1ac.ServiceAccountApplyConfiguration {
+	workload := app.Spec.Workload
+	account := corev1ac.ServiceAccount(app.Name, app.Namespace).
+		WithLabels(child.Labels(app)).
+		WithAnnotations(workload.ServiceAccountAnnotations)
+	if facts.AdoptedAccount {
+		return account
+	}
+	if len(workload.ImagePullSecrets) == 0 {
+		account.WithImagePullSecrets(child.LocalReferences(facts.PullSecrets)...)
+	}
+	return account.WithAutomountServiceAccountToken(false)
 }
 
 // appVariables returns the environment variables that give each process the name, team and tier of its Application.

@@ -35,6 +35,8 @@ const runInterval = 30 * time.Second
 type Facts struct {
 	// PullSecrets are the imagePullSecrets of the namespace's "default" ServiceAccount.
 	PullSecrets []corev1.LocalObjectReference
+	// AdoptedAccount is true if the Application's ServiceAccount was adopted, or is about to be.
+	AdoptedAccount bool
 }
 
 // Read fills in facts. It also adds the state of each CronJob's current run, and any KEDA ScaledObjects, to the
@@ -45,10 +47,26 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		return fmt.Errorf("read the default ServiceAccount: %w", err)
 	}
 	facts.PullSecrets = account.ImagePullSecrets
+	if err := readOwnAccount(ctx, reader, app, snap, facts); err != nil {
+		return err
+	}
 	if err := readRuns(ctx, reader, app, snap); err != nil {
 		return err
 	}
 	return readScaledObjects(ctx, reader, app, snap)
+}
+
+// readOwnAccount sets facts.AdoptedAccount. A ServiceAccount that has yet to be adopted is not in the cache.
+func readOwnAccount(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
+) (err error) {
+	ref := kinds.ServiceAccount.Named(app.Name)
+	account := snap.Children[ref]
+	if account == nil && spec.HasAdoptAnnotation(app) {
+		account, err = reader.Get(ctx, app, ref, reader.API)
+	}
+	facts.AdoptedAccount = account != nil && spec.HasAdoptAnnotation(account)
+	return err
 }
 
 // ReadLastPods looks for terminating pods of Deployments that were stopped or removed, and are about to start again
