@@ -222,14 +222,11 @@ var _ = Describe("Mounts and pod settings", Label("mounts"), func() {
 		}
 		before := strings.Fields(identities())
 
-		step := func(heading, text string, replacements ...string) {
-			GinkgoHelper()
-			alice.succeed(ctx, "set -e\n"+cluster.CodeBlock("services/adopt.md", heading, text, replacements...))
-		}
-		step("2. Label the pods", "patch deployment")
-		workload := strings.ReplaceAll(claimExample()+initExample(), "spec:\n  workload:\n", "")
-		step("3. Apply the Application", "kind: Application", "example.com/shop:1\n", webImage+"\n"+workload)
-		step("4. Clean up", "delete replicasets")
+		alice.followAdoptionGuide(ctx, "3. Prepare the objects", "patch deployment")
+		shop.create(ctx, claimExample(), initExample(), `metadata: {annotations: {platform.steward.sh/adopt: "true"}}`,
+			"spec: {workload: {replicas: 2, ports: [{name: http, containerPort: 8080, servicePort: 80}]}}")
+		shop.await(ctx, "Ready", "Ready")
+		alice.followAdoptionGuide(ctx, "5. Clean up", "delete replicasets", "app.kubernetes.io/instance=shop", "app=shop")
 
 		Expect(cluster.Kubectl(ctx, "get deployment shop -o jsonpath={..ownerReferences[*].kind} -n", namespace)).To(Equal("Application"))
 		Expect(strings.Fields(identities())).To(ContainElements(before))

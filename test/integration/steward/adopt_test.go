@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -16,11 +15,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
 const runningService = `kubectl -n payments apply -f - <<EOF
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: shop}
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: shop}
@@ -29,7 +32,9 @@ spec:
   selector: {matchLabels: {app: shop}}
   template:
     metadata: {labels: {app: shop}}
-    spec: {containers: [{name: old, image: "example.com/shop:1", ports: [{containerPort: 8080}]}]}
+    spec:
+      serviceAccountName: shop
+      containers: [{name: old, image: "example.com/shop:1", ports: [{containerPort: 8080}]}]
 ---
 apiVersion: v1
 kind: Service
@@ -38,29 +43,44 @@ spec: {type: NodePort, selector: {app: shop}, ports: [{name: http, port: 80, tar
 EOF
 kubectl -n payments rollout status deployment shop`
 
+const adoptingApplication = `kubectl -n payments apply -f - <<EOF
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata:
+  name: shop
+  annotations: {platform.steward.sh/adopt: "true"}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload:
+    image: example.com/shop:1
+    replicas: 3
+    ports: [{name: web, containerPort: 8080}]
+EOF`
+
 // TestAdopt runs the commands from docs/services/adopt.md. The first attempt uses an image that cannot be pulled, and
 // the old pods must keep serving.
 func TestAdopt(t *testing.T) {
 	w := newWorld(t, "{}")
-	page, err := os.ReadFile(testenv.Path("docs/services/adopt.md"))
-	w.Expect(err).NotTo(HaveOccurred())
-	blocks := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(string(page), -1)
-	w.Expect(blocks).To(HaveLen(3))
-	label := blocks[0][1]
-	deploy := blocks[1][1]
-	cleanUp := blocks[2][1]
+	step := func(heading, text string, replacements ...string) string {
+		return page.Code(t, "services/adopt.md", heading, text, replacements...)
+	}
+	label := step("3. Prepare the objects", "patch deployment")
+	handOver := step("3. Prepare the objects", "annotate serviceaccount")
+	await := step("4. Apply the Application", "wait sapp", "kubectl -n payments apply -f shop.yaml", adoptingApplication)
+	cleanUp := step("5. Clean up", "delete replicasets", "app.kubernetes.io/instance=shop", "app=shop")
 
 	w.shell(runningService)
 	before := w.service()
-	w.shell(label)
+	w.shell(label + handOver)
 	w.Eventually(w.serving).Should(HaveLen(3))
 	oldPods := w.serving()
 
-	w.shell(strings.ReplaceAll(deploy, "example.com/shop:1", unknownImage))
+	w.shell(strings.ReplaceAll(adoptingApplication, "example.com/shop:1", unknownImage))
 	w.AwaitCondition(w.app, "WorkloadReady", "False ImagePullFailed")
 	w.Expect(w.serving()).To(ConsistOf(oldPods))
 
-	w.shell(deploy)
+	w.shell(await)
 	w.shell(cleanUp)
 	w.Ready(w.app)
 	w.Eventually(w.serving).Should(And(HaveLen(3), HaveEach(Not(BeElementOf(oldPods)))))
@@ -72,6 +92,7 @@ func TestAdopt(t *testing.T) {
 
 	sets := &appsv1.ReplicaSetList{}
 	w.Expect(env.Admin.List(t.Context(), sets, client.InNamespace(w.Tenant))).To(Succeed())
+	w.Expect(sets.Items).NotTo(BeEmpty())
 	for i := range sets.Items {
 		w.Expect(metav1.IsControlledBy(&sets.Items[i], w.deployment())).To(BeTrue(), sets.Items[i].Name)
 	}
