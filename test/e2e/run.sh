@@ -28,6 +28,7 @@ routing         shared     traefik                                         nginx
 +shared-routes  shared     traefik                                         -
 cert-manager    shared     cert-manager,traefik                            -
 mounts          shared     -                                               busybox
+adoption        shared     traefik,kube-state-metrics                      busybox,prometheus
 secret-store    shared     secret-store                                    busybox
 services        shared     django,miniflux,gitea,valkey,traefik,monitoring -
 read-only       shared     backups,restic,miniflux,valkey                  barman-cli-cloud,busybox

@@ -23,7 +23,7 @@ import (
 const timeout = 6 * time.Minute
 
 // withoutDatabase lists the Ginkgo labels whose specs do not need CloudNativePG when they run alone.
-var withoutDatabase = []string{sharedRoutes, teamAlerts, "mounts", "secret-store"}
+var withoutDatabase = []string{sharedRoutes, teamAlerts, adoption, "mounts", "secret-store"}
 
 func TestInterop(t *testing.T) {
 	if os.Getenv("INTEROP") == "" {

@@ -69,12 +69,18 @@ var _ = Describe("A team's alert in two namespaces", Label(teamAlerts), func() {
 	})
 })
 
-// awaitTeamRules waits for the PrometheusRule with the team's own alerts, and returns its spec as a rule file. It
-// triggers reconciles while it waits, because the CRD may have been installed only recently.
-func (a application) awaitTeamRules(ctx context.Context) (rules string) {
+// awaitTeamRules waits for the PrometheusRule with the team's own alerts, and returns its spec as a rule file.
+func (a application) awaitTeamRules(ctx context.Context) string {
+	GinkgoHelper()
+	return a.awaitRules(ctx, a.name+".alerts")
+}
+
+// awaitRules waits for the named PrometheusRule, and returns its spec as a rule file. It triggers reconciles while it
+// waits, because the CRD may have been installed only recently.
+func (a application) awaitRules(ctx context.Context, name string) (rules string) {
 	GinkgoHelper()
 	Eventually(ctx, func() (err error) {
-		rules, err = cluster.TryKubectl(ctx, "get prometheusrule -o jsonpath={.spec} -n", a.namespace, a.name+".alerts")
+		rules, err = cluster.TryKubectl(ctx, "get prometheusrule -o jsonpath={.spec} -n", a.namespace, name)
 		if err != nil {
 			request := steward.AnnotationReconcile + "=" + time.Now().Format(time.RFC3339)
 			cluster.Kubectl(ctx, "annotate sapp --overwrite -n", a.namespace, a.name, request)
