@@ -44,6 +44,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.DrillStatusApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Effective"):
 		return &stewardv1alpha1.EffectiveApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("EnvSource"):
+		return &stewardv1alpha1.EnvSourceApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("FieldRef"):
 		return &stewardv1alpha1.FieldRefApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("GatewayRef"):
@@ -106,6 +108,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.SecretRefApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Sidecar"):
 		return &stewardv1alpha1.SidecarApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("SourceRef"):
+		return &stewardv1alpha1.SourceRefApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Variable"):
 		return &stewardv1alpha1.VariableApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("VariableSource"):

@@ -55,6 +55,7 @@ modules:
       redisOperatorGroup: ""
       resticImage: ""
       routeAnnotationKeys: []
+      secretStoreDriver: ""
       selinux: false
       sharedStorageClass: ""
       storageClass: ""

@@ -109,6 +109,9 @@ modules:
       databaseStorageClass: ""
       # -- Storage class for databases, queues and volumes. Default: the cluster's default class.
       storageClass: ""
+      # -- CSI driver that mounts the `secretProviderClass` of an Application, such as `secrets-store-gke.csi.k8s.io`
+      # for GKE's add-on. Changing it restarts the pods that have such a mount. Default: `secrets-store.csi.k8s.io`.
+      secretStoreDriver: ""
       # -- `nodeSelector` and `tolerations` for new databases, caches and queues. They do not apply in sandboxes, and
       # existing databases, caches and queues keep their current placement. Default: any node without taints.
       # See docs/operate/availability.md.

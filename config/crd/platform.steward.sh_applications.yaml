@@ -765,6 +765,13 @@ spec:
                           [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
                           : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
                           n == 0.0 || n >= 1e6)'
+                    runAsGroup:
+                      description: runAsGroup is the primary group ID that this process
+                        runs as. Defaults to the workload's runAsGroup.
+                      format: int64
+                      maximum: 2147483647
+                      minimum: 1
+                      type: integer
                     runAsUser:
                       description: runAsUser is the user ID that this process runs
                         as. Defaults to the workload's runAsUser.
@@ -916,6 +923,60 @@ spec:
                             x-kubernetes-list-map-keys:
                             - name
                             x-kubernetes-list-type: map
+                          envFrom:
+                            description: |-
+                              envFrom lists Secrets and ConfigMaps whose entries become environment variables of the sidecar. The pods restart
+                              when these entries change.
+                            items:
+                              description: EnvSource is a Secret or ConfigMap whose
+                                entries become environment variables of a sidecar.
+                              properties:
+                                configMapRef:
+                                  description: configMapRef selects a ConfigMap.
+                                  properties:
+                                    name:
+                                      description: name is the name of the Secret
+                                        or ConfigMap, such as proxy-settings.
+                                      maxLength: 253
+                                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                      type: string
+                                    optional:
+                                      description: optional allows the pods to start
+                                        even if the object does not exist.
+                                      type: boolean
+                                  required:
+                                  - name
+                                  type: object
+                                prefix:
+                                  description: prefix is put before the name of each
+                                    variable, such as PROXY_.
+                                  maxLength: 253
+                                  pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
+                                  type: string
+                                secretRef:
+                                  description: secretRef selects a Secret.
+                                  properties:
+                                    name:
+                                      description: name is the name of the Secret
+                                        or ConfigMap, such as proxy-settings.
+                                      maxLength: 253
+                                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                      type: string
+                                    optional:
+                                      description: optional allows the pods to start
+                                        even if the object does not exist.
+                                      type: boolean
+                                  required:
+                                  - name
+                                  type: object
+                              type: object
+                              x-kubernetes-validations:
+                              - message: an entry of envFrom must set exactly one
+                                  of secretRef and configMapRef
+                                rule: has(self.secretRef) != has(self.configMapRef)
+                            maxItems: 16
+                            type: array
+                            x-kubernetes-list-type: atomic
                           files:
                             additionalProperties:
                               type: string
@@ -969,16 +1030,24 @@ spec:
                               liveness:
                                 description: |-
                                   liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
-                                  container has ten minutes to pass the check. Defaults to false.
+                                  container has startupSeconds to pass the check. Defaults to false.
                                 type: boolean
                               livenessPath:
                                 description: |-
-                                  livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
-                                  and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                                  livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port and
+                                  host as the readiness check, and a starting container has startupSeconds to pass it. Use it if the readiness
                                   path depends on a database.
                                 maxLength: 1024
                                 pattern: ^/
                                 type: string
+                              livenessSeconds:
+                                description: |-
+                                  livenessSeconds is how long the liveness probe must keep failing before the container is restarted, such as 120.
+                                  Setting it turns on the liveness probe. Defaults to periodSeconds times failureThreshold.
+                                format: int32
+                                maximum: 86400
+                                minimum: 1
+                                type: integer
                               path:
                                 description: path checks the container with an HTTP
                                   GET request to the given path, such as /healthz.
@@ -997,6 +1066,15 @@ spec:
                                   gRPC check. Defaults to the first port.
                                 format: int32
                                 maximum: 65535
+                                minimum: 1
+                                type: integer
+                              startupSeconds:
+                                description: |-
+                                  startupSeconds is how long a starting container may take to pass the check before it is restarted, such as 1200.
+                                  The time begins after initialDelaySeconds, and a rollout does not time out before it ends. Defaults to 600 for a
+                                  sidecar or with a liveness probe, and to no limit otherwise.
+                                format: int32
+                                maximum: 86400
                                 minimum: 1
                                 type: integer
                               timeoutSeconds:
@@ -1068,6 +1146,14 @@ spec:
                                   enum:
                                   - TCP
                                   type: string
+                                servicePort:
+                                  description: |-
+                                    servicePort is a second number under which the Service offers this port, such as 80. The Service always offers
+                                    containerPort too. Changing it restarts the pods.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
                               required:
                               - containerPort
                               - name
@@ -1110,6 +1196,13 @@ spec:
                                 maxProperties: 8
                                 type: object
                             type: object
+                          runAsGroup:
+                            description: runAsGroup is the primary group ID that the
+                              sidecar runs as. Defaults to the runAsGroup of its process.
+                            format: int64
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
                           runAsUser:
                             description: |-
                               runAsUser is the user ID that the sidecar runs as. Defaults to the runAsUser of its process, or else to the user
@@ -1534,6 +1627,13 @@ spec:
                         [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
                         : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
                         n == 0.0 || n >= 1e6)'
+                  runAsGroup:
+                    description: runAsGroup is the primary group ID that this process
+                      runs as. Defaults to the workload's runAsGroup.
+                    format: int64
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
                   runAsUser:
                     description: runAsUser is the user ID that this process runs as.
                       Defaults to the workload's runAsUser.
@@ -1663,6 +1763,60 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                           x-kubernetes-list-type: map
+                        envFrom:
+                          description: |-
+                            envFrom lists Secrets and ConfigMaps whose entries become environment variables of the sidecar. The pods restart
+                            when these entries change.
+                          items:
+                            description: EnvSource is a Secret or ConfigMap whose
+                              entries become environment variables of a sidecar.
+                            properties:
+                              configMapRef:
+                                description: configMapRef selects a ConfigMap.
+                                properties:
+                                  name:
+                                    description: name is the name of the Secret or
+                                      ConfigMap, such as proxy-settings.
+                                    maxLength: 253
+                                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                    type: string
+                                  optional:
+                                    description: optional allows the pods to start
+                                      even if the object does not exist.
+                                    type: boolean
+                                required:
+                                - name
+                                type: object
+                              prefix:
+                                description: prefix is put before the name of each
+                                  variable, such as PROXY_.
+                                maxLength: 253
+                                pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
+                                type: string
+                              secretRef:
+                                description: secretRef selects a Secret.
+                                properties:
+                                  name:
+                                    description: name is the name of the Secret or
+                                      ConfigMap, such as proxy-settings.
+                                    maxLength: 253
+                                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                    type: string
+                                  optional:
+                                    description: optional allows the pods to start
+                                      even if the object does not exist.
+                                    type: boolean
+                                required:
+                                - name
+                                type: object
+                            type: object
+                            x-kubernetes-validations:
+                            - message: an entry of envFrom must set exactly one of
+                                secretRef and configMapRef
+                              rule: has(self.secretRef) != has(self.configMapRef)
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: atomic
                         files:
                           additionalProperties:
                             type: string
@@ -1716,16 +1870,24 @@ spec:
                             liveness:
                               description: |-
                                 liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
-                                container has ten minutes to pass the check. Defaults to false.
+                                container has startupSeconds to pass the check. Defaults to false.
                               type: boolean
                             livenessPath:
                               description: |-
-                                livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
-                                and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                                livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port and
+                                host as the readiness check, and a starting container has startupSeconds to pass it. Use it if the readiness
                                 path depends on a database.
                               maxLength: 1024
                               pattern: ^/
                               type: string
+                            livenessSeconds:
+                              description: |-
+                                livenessSeconds is how long the liveness probe must keep failing before the container is restarted, such as 120.
+                                Setting it turns on the liveness probe. Defaults to periodSeconds times failureThreshold.
+                              format: int32
+                              maximum: 86400
+                              minimum: 1
+                              type: integer
                             path:
                               description: path checks the container with an HTTP
                                 GET request to the given path, such as /healthz.
@@ -1744,6 +1906,15 @@ spec:
                                 gRPC check. Defaults to the first port.
                               format: int32
                               maximum: 65535
+                              minimum: 1
+                              type: integer
+                            startupSeconds:
+                              description: |-
+                                startupSeconds is how long a starting container may take to pass the check before it is restarted, such as 1200.
+                                The time begins after initialDelaySeconds, and a rollout does not time out before it ends. Defaults to 600 for a
+                                sidecar or with a liveness probe, and to no limit otherwise.
+                              format: int32
+                              maximum: 86400
                               minimum: 1
                               type: integer
                             timeoutSeconds:
@@ -1814,6 +1985,14 @@ spec:
                                 enum:
                                 - TCP
                                 type: string
+                              servicePort:
+                                description: |-
+                                  servicePort is a second number under which the Service offers this port, such as 80. The Service always offers
+                                  containerPort too. Changing it restarts the pods.
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
                             required:
                             - containerPort
                             - name
@@ -1856,6 +2035,13 @@ spec:
                               maxProperties: 8
                               type: object
                           type: object
+                        runAsGroup:
+                          description: runAsGroup is the primary group ID that the
+                            sidecar runs as. Defaults to the runAsGroup of its process.
+                          format: int64
+                          maximum: 2147483647
+                          minimum: 1
+                          type: integer
                         runAsUser:
                           description: |-
                             runAsUser is the user ID that the sidecar runs as. Defaults to the runAsUser of its process, or else to the user
@@ -2228,7 +2414,7 @@ spec:
                     description: |-
                       timeout is how long a rollout may make no progress before it counts as failed. The timer starts after the
                       migration has finished. If an old pod must terminate before its replacement starts, the timer only starts once
-                      the old pod is gone. Defaults to 10m.
+                      the old pod is gone. The timeout is extended to cover the startupSeconds of a health check. Defaults to 10m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -2785,16 +2971,24 @@ spec:
                         liveness:
                           description: |-
                             liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
-                            container has ten minutes to pass the check. Defaults to false.
+                            container has startupSeconds to pass the check. Defaults to false.
                           type: boolean
                         livenessPath:
                           description: |-
-                            livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
-                            and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                            livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port and
+                            host as the readiness check, and a starting container has startupSeconds to pass it. Use it if the readiness
                             path depends on a database.
                           maxLength: 1024
                           pattern: ^/
                           type: string
+                        livenessSeconds:
+                          description: |-
+                            livenessSeconds is how long the liveness probe must keep failing before the container is restarted, such as 120.
+                            Setting it turns on the liveness probe. Defaults to periodSeconds times failureThreshold.
+                          format: int32
+                          maximum: 86400
+                          minimum: 1
+                          type: integer
                         path:
                           description: path checks the container with an HTTP GET
                             request to the given path, such as /healthz.
@@ -2813,6 +3007,15 @@ spec:
                             check. Defaults to the first port.
                           format: int32
                           maximum: 65535
+                          minimum: 1
+                          type: integer
+                        startupSeconds:
+                          description: |-
+                            startupSeconds is how long a starting container may take to pass the check before it is restarted, such as 1200.
+                            The time begins after initialDelaySeconds, and a rollout does not time out before it ends. Defaults to 600 for a
+                            sidecar or with a liveness probe, and to no limit otherwise.
+                          format: int32
+                          maximum: 86400
                           minimum: 1
                           type: integer
                         timeoutSeconds:
@@ -2934,6 +3137,14 @@ spec:
                             enum:
                             - TCP
                             type: string
+                          servicePort:
+                            description: |-
+                              servicePort is a second number under which the Service offers this port, such as 80. The Service always offers
+                              containerPort too. Changing it restarts the pods.
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
                         required:
                         - containerPort
                         - name
@@ -2946,6 +3157,24 @@ spec:
                       x-kubernetes-validations:
                       - message: 'two ports have the same containerPort: remove one'
                         rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
+                      - message: a servicePort is also the containerPort or servicePort
+                          of another port. The Service offers both numbers of each
+                          port, so choose another number
+                        rule: self.all(p, !has(p.servicePort) || self.exists_one(q,
+                          q.containerPort == p.servicePort || has(q.servicePort) &&
+                          q.servicePort == p.servicePort))
+                    preStop:
+                      description: |-
+                        preStop is a command that runs in the container before it receives SIGTERM, such as [/app/drain, --wait]. It is
+                        not run in a shell, and its time counts toward terminationGracePeriodSeconds. For this worker, it replaces the
+                        sleep of drainSeconds. It is not inherited from the workload.
+                      items:
+                        maxLength: 4096
+                        type: string
+                      maxItems: 64
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: atomic
                     priorityClassName:
                       description: |-
                         priorityClassName is the PriorityClass of this process's pods, such as low-priority. Defaults to the workload's
@@ -3034,6 +3263,13 @@ spec:
                           [type(self.limits[''memory'']) == int ? double(self.limits[''memory''])
                           : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
                           n == 0.0 || n >= 1e6)'
+                    runAsGroup:
+                      description: runAsGroup is the primary group ID that this process
+                        runs as. Defaults to the workload's runAsGroup.
+                      format: int64
+                      maximum: 2147483647
+                      minimum: 1
+                      type: integer
                     runAsUser:
                       description: runAsUser is the user ID that this process runs
                         as. Defaults to the workload's runAsUser.
@@ -3222,6 +3458,60 @@ spec:
                             x-kubernetes-list-map-keys:
                             - name
                             x-kubernetes-list-type: map
+                          envFrom:
+                            description: |-
+                              envFrom lists Secrets and ConfigMaps whose entries become environment variables of the sidecar. The pods restart
+                              when these entries change.
+                            items:
+                              description: EnvSource is a Secret or ConfigMap whose
+                                entries become environment variables of a sidecar.
+                              properties:
+                                configMapRef:
+                                  description: configMapRef selects a ConfigMap.
+                                  properties:
+                                    name:
+                                      description: name is the name of the Secret
+                                        or ConfigMap, such as proxy-settings.
+                                      maxLength: 253
+                                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                      type: string
+                                    optional:
+                                      description: optional allows the pods to start
+                                        even if the object does not exist.
+                                      type: boolean
+                                  required:
+                                  - name
+                                  type: object
+                                prefix:
+                                  description: prefix is put before the name of each
+                                    variable, such as PROXY_.
+                                  maxLength: 253
+                                  pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
+                                  type: string
+                                secretRef:
+                                  description: secretRef selects a Secret.
+                                  properties:
+                                    name:
+                                      description: name is the name of the Secret
+                                        or ConfigMap, such as proxy-settings.
+                                      maxLength: 253
+                                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                      type: string
+                                    optional:
+                                      description: optional allows the pods to start
+                                        even if the object does not exist.
+                                      type: boolean
+                                  required:
+                                  - name
+                                  type: object
+                              type: object
+                              x-kubernetes-validations:
+                              - message: an entry of envFrom must set exactly one
+                                  of secretRef and configMapRef
+                                rule: has(self.secretRef) != has(self.configMapRef)
+                            maxItems: 16
+                            type: array
+                            x-kubernetes-list-type: atomic
                           files:
                             additionalProperties:
                               type: string
@@ -3275,16 +3565,24 @@ spec:
                               liveness:
                                 description: |-
                                   liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
-                                  container has ten minutes to pass the check. Defaults to false.
+                                  container has startupSeconds to pass the check. Defaults to false.
                                 type: boolean
                               livenessPath:
                                 description: |-
-                                  livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
-                                  and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                                  livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port and
+                                  host as the readiness check, and a starting container has startupSeconds to pass it. Use it if the readiness
                                   path depends on a database.
                                 maxLength: 1024
                                 pattern: ^/
                                 type: string
+                              livenessSeconds:
+                                description: |-
+                                  livenessSeconds is how long the liveness probe must keep failing before the container is restarted, such as 120.
+                                  Setting it turns on the liveness probe. Defaults to periodSeconds times failureThreshold.
+                                format: int32
+                                maximum: 86400
+                                minimum: 1
+                                type: integer
                               path:
                                 description: path checks the container with an HTTP
                                   GET request to the given path, such as /healthz.
@@ -3303,6 +3601,15 @@ spec:
                                   gRPC check. Defaults to the first port.
                                 format: int32
                                 maximum: 65535
+                                minimum: 1
+                                type: integer
+                              startupSeconds:
+                                description: |-
+                                  startupSeconds is how long a starting container may take to pass the check before it is restarted, such as 1200.
+                                  The time begins after initialDelaySeconds, and a rollout does not time out before it ends. Defaults to 600 for a
+                                  sidecar or with a liveness probe, and to no limit otherwise.
+                                format: int32
+                                maximum: 86400
                                 minimum: 1
                                 type: integer
                               timeoutSeconds:
@@ -3374,6 +3681,14 @@ spec:
                                   enum:
                                   - TCP
                                   type: string
+                                servicePort:
+                                  description: |-
+                                    servicePort is a second number under which the Service offers this port, such as 80. The Service always offers
+                                    containerPort too. Changing it restarts the pods.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
                               required:
                               - containerPort
                               - name
@@ -3416,6 +3731,13 @@ spec:
                                 maxProperties: 8
                                 type: object
                             type: object
+                          runAsGroup:
+                            description: runAsGroup is the primary group ID that the
+                              sidecar runs as. Defaults to the runAsGroup of its process.
+                            format: int64
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
                           runAsUser:
                             description: |-
                               runAsUser is the user ID that the sidecar runs as. Defaults to the runAsUser of its process, or else to the user
@@ -3560,8 +3882,8 @@ spec:
                   drainSeconds:
                     description: |-
                       drainSeconds is how long a terminating pod keeps serving before it receives SIGTERM, so that load balancers have
-                      time to stop sending requests to it. It applies to the workload and to workers if they have ports, and is added
-                      to terminationGracePeriodSeconds. Defaults to 5.
+                      time to stop sending requests to it. It applies to the workload and to workers if they have ports and no
+                      preStop, and is added to terminationGracePeriodSeconds. Defaults to 5.
                     format: int64
                     maximum: 300
                     minimum: 1
@@ -3790,6 +4112,15 @@ spec:
                       Anyone who can read ConfigMaps can read these files.
                     maxProperties: 32
                     type: object
+                  fsGroup:
+                    description: |-
+                      fsGroup is the ID of the group that owns the pods' volumes, so that a user other than root can write to them. It
+                      applies to all processes. Setting or changing it can change the group of the existing files on the volume and on
+                      writable claims. With spec.volume, it defaults to runAsUser, or else to 1000.
+                    format: int64
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
                   generate:
                     description: |-
                       generate lists environment variables for which the operator generates a random value. Each value is generated
@@ -3879,16 +4210,24 @@ spec:
                       liveness:
                         description: |-
                           liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
-                          container has ten minutes to pass the check. Defaults to false.
+                          container has startupSeconds to pass the check. Defaults to false.
                         type: boolean
                       livenessPath:
                         description: |-
-                          livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
-                          and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                          livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port and
+                          host as the readiness check, and a starting container has startupSeconds to pass it. Use it if the readiness
                           path depends on a database.
                         maxLength: 1024
                         pattern: ^/
                         type: string
+                      livenessSeconds:
+                        description: |-
+                          livenessSeconds is how long the liveness probe must keep failing before the container is restarted, such as 120.
+                          Setting it turns on the liveness probe. Defaults to periodSeconds times failureThreshold.
+                        format: int32
+                        maximum: 86400
+                        minimum: 1
+                        type: integer
                       path:
                         description: path checks the container with an HTTP GET request
                           to the given path, such as /healthz.
@@ -3907,6 +4246,15 @@ spec:
                           Defaults to the first port.
                         format: int32
                         maximum: 65535
+                        minimum: 1
+                        type: integer
+                      startupSeconds:
+                        description: |-
+                          startupSeconds is how long a starting container may take to pass the check before it is restarted, such as 1200.
+                          The time begins after initialDelaySeconds, and a rollout does not time out before it ends. Defaults to 600 for a
+                          sidecar or with a liveness probe, and to no limit otherwise.
+                        format: int32
+                        maximum: 86400
                         minimum: 1
                         type: integer
                       timeoutSeconds:
@@ -3988,6 +4336,13 @@ spec:
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                           type: string
+                        mode:
+                          description: |-
+                            mode sets the permissions of the files from a Secret or ConfigMap, as four octal digits in quotes, such as
+                            "0755". With fsGroup or spec.volume, that group can always read the files. Defaults to "0644".
+                          maxLength: 4
+                          pattern: ^0[0-7]{3}$
+                          type: string
                         path:
                           description: path is where the source appears in the container,
                             such as /etc/shop.
@@ -4043,6 +4398,9 @@ spec:
                         rule: '!has(self.subPath) || !(has(self.secret) || has(self.configMap))
                           || self.subPath.matches(''^[-._a-zA-Z0-9]{1,253}$'') &&
                           self.subPath != ''.'' && !self.subPath.startsWith(''..'')'
+                      - message: mode applies only to the files of a Secret or ConfigMap.
+                          Remove mode
+                        rule: '!has(self.mode) || has(self.secret) || has(self.configMap)'
                     maxItems: 16
                     type: array
                     x-kubernetes-list-map-keys:
@@ -4117,6 +4475,14 @@ spec:
                           enum:
                           - TCP
                           type: string
+                        servicePort:
+                          description: |-
+                            servicePort is a second number under which the Service offers this port, such as 80. The Service always offers
+                            containerPort too. Changing it restarts the pods.
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
                       required:
                       - containerPort
                       - name
@@ -4131,6 +4497,24 @@ spec:
                       optionalOldSelf: true
                       rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
                         || oldSelf.hasValue() && oldSelf.value() == self
+                    - message: a servicePort is also the containerPort or servicePort
+                        of another port. The Service offers both numbers of each port,
+                        so choose another number
+                      rule: self.all(p, !has(p.servicePort) || self.exists_one(q,
+                        q.containerPort == p.servicePort || has(q.servicePort) &&
+                        q.servicePort == p.servicePort))
+                  preStop:
+                    description: |-
+                      preStop is a command that runs in the container before it receives SIGTERM, such as [/app/drain, --wait]. It is
+                      not run in a shell, and its time counts toward terminationGracePeriodSeconds. It replaces the sleep of
+                      drainSeconds, so it should keep the container serving for a few seconds. Other processes do not inherit it.
+                    items:
+                      maxLength: 4096
+                      type: string
+                    maxItems: 64
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
                   priorityClassName:
                     description: |-
                       priorityClassName is the PriorityClass of the pods, such as high-priority. Defaults to the cluster's default
@@ -4225,6 +4609,14 @@ spec:
                         : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
                         n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0)
                         == self.limits[''memory'']'
+                  runAsGroup:
+                    description: |-
+                      runAsGroup is the primary group ID that the container runs as. Defaults to the group that the image specifies
+                      for the user, or to the root group if there is none.
+                    format: int64
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
                   runAsUser:
                     description: runAsUser is the user ID that the container runs
                       as. Defaults to the user specified in the image.
@@ -4428,6 +4820,60 @@ spec:
                           x-kubernetes-list-map-keys:
                           - name
                           x-kubernetes-list-type: map
+                        envFrom:
+                          description: |-
+                            envFrom lists Secrets and ConfigMaps whose entries become environment variables of the sidecar. The pods restart
+                            when these entries change.
+                          items:
+                            description: EnvSource is a Secret or ConfigMap whose
+                              entries become environment variables of a sidecar.
+                            properties:
+                              configMapRef:
+                                description: configMapRef selects a ConfigMap.
+                                properties:
+                                  name:
+                                    description: name is the name of the Secret or
+                                      ConfigMap, such as proxy-settings.
+                                    maxLength: 253
+                                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                    type: string
+                                  optional:
+                                    description: optional allows the pods to start
+                                      even if the object does not exist.
+                                    type: boolean
+                                required:
+                                - name
+                                type: object
+                              prefix:
+                                description: prefix is put before the name of each
+                                  variable, such as PROXY_.
+                                maxLength: 253
+                                pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
+                                type: string
+                              secretRef:
+                                description: secretRef selects a Secret.
+                                properties:
+                                  name:
+                                    description: name is the name of the Secret or
+                                      ConfigMap, such as proxy-settings.
+                                    maxLength: 253
+                                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                    type: string
+                                  optional:
+                                    description: optional allows the pods to start
+                                      even if the object does not exist.
+                                    type: boolean
+                                required:
+                                - name
+                                type: object
+                            type: object
+                            x-kubernetes-validations:
+                            - message: an entry of envFrom must set exactly one of
+                                secretRef and configMapRef
+                              rule: has(self.secretRef) != has(self.configMapRef)
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: atomic
                         files:
                           additionalProperties:
                             type: string
@@ -4481,16 +4927,24 @@ spec:
                             liveness:
                               description: |-
                                 liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
-                                container has ten minutes to pass the check. Defaults to false.
+                                container has startupSeconds to pass the check. Defaults to false.
                               type: boolean
                             livenessPath:
                               description: |-
-                                livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
-                                and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                                livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port and
+                                host as the readiness check, and a starting container has startupSeconds to pass it. Use it if the readiness
                                 path depends on a database.
                               maxLength: 1024
                               pattern: ^/
                               type: string
+                            livenessSeconds:
+                              description: |-
+                                livenessSeconds is how long the liveness probe must keep failing before the container is restarted, such as 120.
+                                Setting it turns on the liveness probe. Defaults to periodSeconds times failureThreshold.
+                              format: int32
+                              maximum: 86400
+                              minimum: 1
+                              type: integer
                             path:
                               description: path checks the container with an HTTP
                                 GET request to the given path, such as /healthz.
@@ -4509,6 +4963,15 @@ spec:
                                 gRPC check. Defaults to the first port.
                               format: int32
                               maximum: 65535
+                              minimum: 1
+                              type: integer
+                            startupSeconds:
+                              description: |-
+                                startupSeconds is how long a starting container may take to pass the check before it is restarted, such as 1200.
+                                The time begins after initialDelaySeconds, and a rollout does not time out before it ends. Defaults to 600 for a
+                                sidecar or with a liveness probe, and to no limit otherwise.
+                              format: int32
+                              maximum: 86400
                               minimum: 1
                               type: integer
                             timeoutSeconds:
@@ -4579,6 +5042,14 @@ spec:
                                 enum:
                                 - TCP
                                 type: string
+                              servicePort:
+                                description: |-
+                                  servicePort is a second number under which the Service offers this port, such as 80. The Service always offers
+                                  containerPort too. Changing it restarts the pods.
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
                             required:
                             - containerPort
                             - name
@@ -4621,6 +5092,13 @@ spec:
                               maxProperties: 8
                               type: object
                           type: object
+                        runAsGroup:
+                          description: runAsGroup is the primary group ID that the
+                            sidecar runs as. Defaults to the runAsGroup of its process.
+                          format: int64
+                          maximum: 2147483647
+                          minimum: 1
+                          type: integer
                         runAsUser:
                           description: |-
                             runAsUser is the user ID that the sidecar runs as. Defaults to the runAsUser of its process, or else to the user
@@ -4720,6 +5198,11 @@ spec:
                 required:
                 - image
                 type: object
+                x-kubernetes-validations:
+                - message: preStop replaces the sleep of drainSeconds, because a container
+                    has only one such hook. Remove drainSeconds, and begin the command
+                    with a sleep, as in [sh, -c, 'sleep 5; nginx -s quit']
+                  rule: '!has(self.preStop) || !has(self.drainSeconds)'
             required:
             - owner
             - team

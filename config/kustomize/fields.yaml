@@ -15,14 +15,18 @@ nameReference:
   fieldSpecs:
   - {group: platform.steward.sh, kind: Application, path: spec/jobs/env/valueFrom/configMapKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/jobs/sidecars/env/valueFrom/configMapKeyRef/name}
+  - {group: platform.steward.sh, kind: Application, path: spec/jobs/sidecars/envFrom/configMapRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/migration/env/valueFrom/configMapKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/migration/sidecars/env/valueFrom/configMapKeyRef/name}
+  - {group: platform.steward.sh, kind: Application, path: spec/migration/sidecars/envFrom/configMapRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workers/env/valueFrom/configMapKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workers/sidecars/env/valueFrom/configMapKeyRef/name}
+  - {group: platform.steward.sh, kind: Application, path: spec/workers/sidecars/envFrom/configMapRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/env/valueFrom/configMapKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/envFrom/configMapRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/mounts/configMap}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/sidecars/env/valueFrom/configMapKeyRef/name}
+  - {group: platform.steward.sh, kind: Application, path: spec/workload/sidecars/envFrom/configMapRef/name}
   - {group: terdut.ryuvia.com, kind: TerdutServer, path: spec/extraEnv/valueFrom/configMapKeyRef/name}
   - {group: terdut.ryuvia.com, kind: TerdutServer, path: spec/extraVolumes/configMap/name}
   - {group: terdut.ryuvia.com, kind: TerdutServer, path: spec/extraVolumes/projected/sources/configMap/name}
@@ -37,16 +41,20 @@ nameReference:
   - {group: platform.steward.sh, kind: Application, path: spec/database/secretRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/jobs/env/valueFrom/secretKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/jobs/sidecars/env/valueFrom/secretKeyRef/name}
+  - {group: platform.steward.sh, kind: Application, path: spec/jobs/sidecars/envFrom/secretRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/migration/env/valueFrom/secretKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/migration/sidecars/env/valueFrom/secretKeyRef/name}
+  - {group: platform.steward.sh, kind: Application, path: spec/migration/sidecars/envFrom/secretRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/queue/secretRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workers/env/valueFrom/secretKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workers/sidecars/env/valueFrom/secretKeyRef/name}
+  - {group: platform.steward.sh, kind: Application, path: spec/workers/sidecars/envFrom/secretRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/env/valueFrom/secretKeyRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/envFrom/secretRef/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/imagePullSecrets/name}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/mounts/secret}
   - {group: platform.steward.sh, kind: Application, path: spec/workload/sidecars/env/valueFrom/secretKeyRef/name}
+  - {group: platform.steward.sh, kind: Application, path: spec/workload/sidecars/envFrom/secretRef/name}
   - {group: tendtech.io, kind: AppClass, path: spec/git/tokenSecretRef}
   - {group: tendtech.io, kind: AppClass, path: spec/pullSecretRef}
   - {group: terdut.ryuvia.com, kind: TerdutAlertSource, path: spec/existingKeySecretRef/name}

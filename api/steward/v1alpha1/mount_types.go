@@ -8,6 +8,7 @@ package v1alpha1
 // +kubebuilder:validation:XValidation:rule="!has(self.subPath) || !has(self.secretProviderClass)",message="subPath cannot be used with secretProviderClass. Remove subPath, and mount the whole directory"
 // +kubebuilder:validation:XValidation:rule="!has(self.subPath) || !has(self.claim) || !self.subPath.matches('^/|(^|/)[.][.](/|$)')",message="subPath must be a relative path within the claim, without '..', such as uploads/eu"
 // +kubebuilder:validation:XValidation:rule="!has(self.subPath) || !(has(self.secret) || has(self.configMap)) || self.subPath.matches('^[-._a-zA-Z0-9]{1,253}$') && self.subPath != '.' && !self.subPath.startsWith('..')",message="subPath must be a key of the Secret or ConfigMap, such as tls.key"
+// +kubebuilder:validation:XValidation:rule="!has(self.mode) || has(self.secret) || has(self.configMap)",message="mode applies only to the files of a Secret or ConfigMap. Remove mode"
 type Mount struct {
 	// path is where the source appears in the container, such as /etc/shop.
 	// +kubebuilder:validation:MaxLength=1024
@@ -47,4 +48,10 @@ type Mount struct {
 	// writable allows the containers to write to a claim. Defaults to false. The other sources are always read-only.
 	// +optional
 	Writable bool `json:"writable,omitempty"`
+	// mode sets the permissions of the files from a Secret or ConfigMap, as four octal digits in quotes, such as
+	// "0755". With fsGroup or spec.volume, that group can always read the files. Defaults to "0644".
+	// +optional
+	// +kubebuilder:validation:MaxLength=4
+	// +kubebuilder:validation:Pattern=`^0[0-7]{3}$`
+	Mode string `json:"mode,omitempty"`
 }

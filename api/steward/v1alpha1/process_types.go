@@ -5,7 +5,7 @@ import (
 )
 
 // Process contains the settings in which a migration, worker or job differs from the workload. The process inherits all
-// other container and pod settings from the workload, except for args, ports, healthCheck and sidecars.
+// other container and pod settings from the workload, except for args, ports, healthCheck, preStop and sidecars.
 type Process struct {
 	// image is the container image of this process, such as ghcr.io/org/app:v1.0.0. Defaults to the workload's image.
 	// If you set it, the process does not inherit the workload's command.
@@ -81,6 +81,11 @@ type Process struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$`
 	PriorityClassName string `json:"priorityClassName,omitempty"`
+	// runAsGroup is the primary group ID that this process runs as. Defaults to the workload's runAsGroup.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=2147483647
+	RunAsGroup int64 `json:"runAsGroup,omitempty"`
 }
 
 // ProcessName is the name of a worker or job. The objects of that process are named <application>-<name>.
@@ -137,6 +142,7 @@ type Worker struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:XValidation:rule="self.all(p, self.exists_one(q, q.containerPort == p.containerPort))",message="two ports have the same containerPort: remove one"
+	// +kubebuilder:validation:XValidation:rule="self.all(p, !has(p.servicePort) || self.exists_one(q, q.containerPort == p.servicePort || has(q.servicePort) && q.servicePort == p.servicePort))",message="a servicePort is also the containerPort or servicePort of another port. The Service offers both numbers of each port, so choose another number"
 	Ports []Port `json:"ports,omitempty"`
 	// path is a URL prefix, such as /stream. The Application's route sends requests with this prefix to the first port
 	// of the worker.
@@ -154,6 +160,15 @@ type Worker struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=86400
 	TerminationGracePeriodSeconds int64 `json:"terminationGracePeriodSeconds,omitempty"`
+	// preStop is a command that runs in the container before it receives SIGTERM, such as [/app/drain, --wait]. It is
+	// not run in a shell, and its time counts toward terminationGracePeriodSeconds. For this worker, it replaces the
+	// sleep of drainSeconds. It is not inherited from the workload.
+	// +optional
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=4096
+	// +listType=atomic
+	PreStop []string `json:"preStop,omitempty"`
 }
 
 // Job is a command that runs on a schedule. Scheduled runs never overlap.

@@ -16,7 +16,7 @@ const (
 type Rollout struct {
 	// timeout is how long a rollout may make no progress before it counts as failed. The timer starts after the
 	// migration has finished. If an old pod must terminate before its replacement starts, the timer only starts once
-	// the old pod is gone. Defaults to 10m.
+	// the old pod is gone. The timeout is extended to cover the startupSeconds of a health check. Defaults to 10m.
 	// +optional
 	Timeout Timeout `json:"timeout,omitempty"`
 	// onFailure determines what happens when a rollout fails. Wait leaves the old and new pods in place. Rollback

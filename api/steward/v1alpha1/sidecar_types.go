@@ -80,6 +80,17 @@ type Sidecar struct {
 	// process.
 	// +optional
 	ReadOnlyRootFilesystem *bool `json:"readOnlyRootFilesystem,omitempty"`
+	// runAsGroup is the primary group ID that the sidecar runs as. Defaults to the runAsGroup of its process.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=2147483647
+	RunAsGroup int64 `json:"runAsGroup,omitempty"`
+	// envFrom lists Secrets and ConfigMaps whose entries become environment variables of the sidecar. The pods restart
+	// when these entries change.
+	// +optional
+	// +kubebuilder:validation:MaxItems=16
+	// +listType=atomic
+	EnvFrom []EnvSource `json:"envFrom,omitempty"`
 }
 
 // Variable is an environment variable of a sidecar.
@@ -126,6 +137,34 @@ type KeyRef struct {
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key"`
 	// optional allows the pods to start even if the object or the key does not exist.
+	// +optional
+	Optional bool `json:"optional,omitempty"`
+}
+
+// EnvSource is a Secret or ConfigMap whose entries become environment variables of a sidecar.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.secretRef) != has(self.configMapRef)",message="an entry of envFrom must set exactly one of secretRef and configMapRef"
+type EnvSource struct {
+	// secretRef selects a Secret.
+	// +optional
+	SecretRef *SourceRef `json:"secretRef,omitempty"`
+	// configMapRef selects a ConfigMap.
+	// +optional
+	ConfigMapRef *SourceRef `json:"configMapRef,omitempty"`
+	// prefix is put before the name of each variable, such as PROXY_.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[-._A-Za-z][-._A-Za-z0-9]*$`
+	Prefix string `json:"prefix,omitempty"`
+}
+
+// SourceRef selects a Secret or ConfigMap.
+type SourceRef struct {
+	// name is the name of the Secret or ConfigMap, such as proxy-settings.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
+	Name string `json:"name"`
+	// optional allows the pods to start even if the object does not exist.
 	// +optional
 	Optional bool `json:"optional,omitempty"`
 }

@@ -430,6 +430,18 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: scrapeInterval
       type:
         scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.EnvSource
+  map:
+    fields:
+    - name: configMapRef
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.SourceRef
+    - name: prefix
+      type:
+        scalar: string
+    - name: secretRef
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.SourceRef
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Extension
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.FailurePolicy
@@ -488,6 +500,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: livenessPath
       type:
         scalar: string
+    - name: livenessSeconds
+      type:
+        scalar: numeric
     - name: path
       type:
         scalar: string
@@ -495,6 +510,9 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: numeric
     - name: port
+      type:
+        scalar: numeric
+    - name: startupSeconds
       type:
         scalar: numeric
     - name: timeoutSeconds
@@ -553,6 +571,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: runAsGroup
+      type:
+        scalar: numeric
     - name: runAsUser
       type:
         scalar: numeric
@@ -678,6 +699,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: runAsGroup
+      type:
+        scalar: numeric
     - name: runAsUser
       type:
         scalar: numeric
@@ -705,6 +729,9 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
     - name: configMap
+      type:
+        scalar: string
+    - name: mode
       type:
         scalar: string
     - name: path
@@ -797,6 +824,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: protocol
       type:
         scalar: string
+    - name: servicePort
+      type:
+        scalar: numeric
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProcessName
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.ProtectedData
@@ -1026,6 +1056,12 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - name
+    - name: envFrom
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.EnvSource
+          elementRelationship: atomic
     - name: files
       type:
         map:
@@ -1054,6 +1090,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: resources
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Resources
+    - name: runAsGroup
+      type:
+        scalar: numeric
     - name: runAsUser
       type:
         scalar: numeric
@@ -1067,6 +1106,15 @@ var schemaYAML = typed.YAMLObject(`types:
             scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Size
   scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.SourceRef
+  map:
+    fields:
+    - name: name
+      type:
+        scalar: string
+    - name: optional
+      type:
+        scalar: boolean
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Tier
   scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Timeout
@@ -1218,6 +1266,12 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - name
+    - name: preStop
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
     - name: priorityClassName
       type:
         scalar: string
@@ -1230,6 +1284,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: runAsGroup
+      type:
+        scalar: numeric
     - name: runAsUser
       type:
         scalar: numeric
@@ -1293,6 +1350,9 @@ var schemaYAML = typed.YAMLObject(`types:
         map:
           elementType:
             scalar: string
+    - name: fsGroup
+      type:
+        scalar: numeric
     - name: generate
       type:
         list:
@@ -1348,6 +1408,12 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - name
+    - name: preStop
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
     - name: priorityClassName
       type:
         scalar: string
@@ -1360,6 +1426,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: runAsGroup
+      type:
+        scalar: numeric
     - name: runAsUser
       type:
         scalar: numeric

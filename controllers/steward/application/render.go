@@ -81,6 +81,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	children = volume.StopForNewVolume(app, snap, choice, children)
 	children = route.TurnBackFirst(app, snap, choice, running, children)
 	volume.SetSELinuxLevel(app, snap, running, children)
+	volume.KeepRunningGroup(running, children)
 	return guard.SkipSavedSecrets(app, snap, children)
 }
 

@@ -7,20 +7,39 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// claimRisks returns the warnings about mounted claims that the change introduces. They are attached to the workload's
+// claimRisks returns the warnings about claims that the change introduces. They are attached to the workload's
 // Deployment, so the result is nil for any other child.
 func (c comparison) claimRisks(ctx context.Context, ref kinds.Ref) []warning.Warning {
 	if c.noCluster || ref != spec.WorkloadOf(c.after.app).Ref {
 		return nil
 	}
 	existing := c.claimWarnings(ctx, c.before)
-	return slices.DeleteFunc(c.claimWarnings(ctx, c.after), func(w warning.Warning) bool { return slices.Contains(existing, w) })
+	isKnown := func(w warning.Warning) bool { return slices.Contains(existing, w) }
+	return append(slices.DeleteFunc(c.claimWarnings(ctx, c.after), isKnown), c.volumeGroupWarnings()...)
+}
+
+// volumeGroupWarnings returns a warning if setting, changing or removing fsGroup gives the files on an existing
+// spec.volume to another group.
+func (c comparison) volumeGroupWarnings() []warning.Warning {
+	before := &c.before.app.Spec
+	after := &c.after.app.Spec
+	if before.Volume == nil || after.Volume == nil || before.Workload.FSGroup == after.Workload.FSGroup {
+		return nil
+	}
+	from := child.GroupOfVolume(c.before.app)
+	to := child.GroupOfVolume(c.after.app)
+	if from == to {
+		return nil
+	}
+	return []warning.Warning{warning.Data("spec.workload.fsGroup can change the group of the existing files on "+
+		"spec.volume from %d to %d. On a large volume, this delays the first new pod", from, to)}
 }
 
 // claimWarnings returns what a user should know about the claims in spec.workload.mounts. The result contains
@@ -39,7 +58,11 @@ func (p *previewer) claimWarnings(ctx context.Context, o *outcome) (warnings []w
 		warnings = append(warnings,
 			warning.Hint("the operator does not back up the mounted %s", claim),
 			o.accessWarning(claim, p.accessModes(ctx, claim), isWritable))
-		if isWritable && o.app.Spec.Volume != nil {
+		switch group := o.app.Spec.Workload.FSGroup; {
+		case isWritable && group != 0:
+			warnings = append(warnings, warning.Data("spec.workload.fsGroup can change the group of the existing files on "+
+				"the writable %s to %d, which also affects other pods that use the claim", claim, group))
+		case isWritable && o.app.Spec.Volume != nil:
 			warnings = append(warnings, warning.Data("the group and any SELinux level that the pods use for spec.volume "+
 				"also apply to the writable %s, and some storage drivers then change the group and labels of its files. "+
 				"To prevent this, remove writable, or mount the claim in an Application without a volume", claim))

@@ -51,12 +51,15 @@ func (p *previewer) assumeData(ctx context.Context) {
 }
 
 // assumeSite infers from the stored Application and its children the site settings that the user cannot see: the backup
-// store, the use of SELinux, and the prober that checks routes from outside.
+// store, the use of SELinux, the driver of the secret store, and the prober that checks routes from outside.
 func (p *previewer) assumeSite(ctx context.Context, snap *live.Snapshot) {
 	if !p.siteKnown {
 		store, _ := cnpg.Archive(snap.Database)
 		snap.Site.BackupStore = cmp.Or(store, "unknown")
 		snap.Site.SELinux = volume.UsesSELinux(p.stored, snap)
+		if workload := snap.Workload.Deployment; workload != nil {
+			snap.Site.SecretStoreDriver = spec.SecretStoreDriverOf(&workload.Spec.Template.Spec)
+		}
 	}
 	if !p.siteKnown || (p.reader.Site.BackupStore != "" && p.hidden(ctx, kinds.ObjectStore.Named(p.reader.Site.BackupStore))) {
 		snap.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)

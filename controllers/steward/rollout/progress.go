@@ -1,7 +1,6 @@
 package rollout
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -123,13 +122,24 @@ func (choice *Choice) IsOverdue(app *v1alpha1.Application, snap *live.Snapshot, 
 	return choice.deadlinePassed(app, snap) && choice.needsClock(app, snap, d)
 }
 
-// deadlinePassed reports whether the revision in the spec has been missing ready pods for the whole of
-// spec.rollout.timeout. The time is measured from the start time that the operator stored in the ControllerRevision.
+// deadlinePassed reports whether the revision in the spec has been missing ready pods for the whole
+// rollout timeout. The time is measured from the start time that the operator stored in the ControllerRevision.
 func (choice *Choice) deadlinePassed(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	since := snap.Revisions.History.Find(choice.Wanted.Number).Unready
-	timeout := cmp.Or(ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout, "10m")
-	limit := time.Duration(spec.TimeoutSeconds(timeout)) * time.Second
-	return !since.IsZero() && snap.Now.Sub(since) >= limit && choice.LacksDeadline(app, snap)
+	return !since.IsZero() && snap.Now.Sub(since) >= longestTimeout(app) && choice.LacksDeadline(app, snap)
+}
+
+// longestTimeout returns the rollout timeout of the Deployment in the spec that may take the longest to start. All
+// Deployments of a revision share one timer.
+func longestTimeout(app *v1alpha1.Application) time.Duration {
+	var longest int64
+	for _, p := range spec.Processes(app) {
+		if p.Kind == kinds.Deployment {
+			seconds, _ := p.RolloutSeconds()
+			longest = max(longest, seconds)
+		}
+	}
+	return time.Duration(longest) * time.Second
 }
 
 // anyDeployment reports whether property returns true for at least one Deployment that has the given revision.

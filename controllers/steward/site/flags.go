@@ -53,6 +53,8 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 		"storage class for new and restored databases. Empty means --steward-storage-class")
 	flags.StringVar(&s.StorageClass, "steward-storage-class", "",
 		"storage class for databases, queues and volumes. Empty means the cluster's default")
+	flags.StringVar(&s.SecretStoreDriver, "steward-secret-store-driver", "",
+		"CSI driver that mounts a secretProviderClass. Empty means "+DefaultSecretStoreDriver)
 	flags.Func("steward-data-nodes",
 		"nodeSelector and tolerations for new databases, caches and queues, as a `JSON` object. Existing ones keep theirs", s.setDataNodes)
 	flags.Func("steward-monitoring-labels",
@@ -110,6 +112,7 @@ func (s *Settings) Validate() error {
 		checkName("--steward-gateway-listener", s.GatewayListener),
 		checkName("--steward-ingress-class", s.IngressClass),
 		checkName("--steward-certificate-issuer", s.CertificateIssuer),
+		checkName("--steward-secret-store-driver", s.SecretStoreDriver),
 		checkImage("--steward-cache-image", s.CacheImage, DefaultCacheImage),
 		checkImage("--steward-restic-image", s.ResticImage, DefaultResticImage),
 		checkServiceAccount(s.BackupServiceAccount),

@@ -59,6 +59,9 @@ type Settings struct {
 	MonitoringLabels map[string]string
 	// Prober configures the blackbox exporter that probes routes from outside.
 	Prober Prober
+	// SecretStoreDriver is the name of the CSI driver that mounts a SecretProviderClass. It defaults to
+	// [DefaultSecretStoreDriver].
+	SecretStoreDriver string
 }
 
 const (
@@ -67,6 +70,8 @@ const (
 	// DefaultResticImage is the image for volume backups and restores if [Settings.ResticImage] is empty. It contains
 	// restic and the BusyBox shell and tools.
 	DefaultResticImage = "docker.io/restic/restic:0.18.1"
+	// DefaultSecretStoreDriver is the name under which the Secrets Store CSI driver is usually installed.
+	DefaultSecretStoreDriver = "secrets-store.csi.k8s.io"
 	// ResticPasswordKey is the key under which the Secret named by [Settings.VolumeBackupSecret] stores the restic
 	// password.
 	ResticPasswordKey = "password"

@@ -28,11 +28,13 @@ const (
 type MountPoint struct {
 	Path string
 	Kind MountKind
+	// IsExecutable is true if the mount has a mode that allows someone to execute its files.
+	IsExecutable bool
 }
 
 // MountPoints returns everything that is mounted into a container of the process, sorted by path.
 func (p Process) MountPoints(container Process) (all []MountPoint) {
-	add := func(at string, kind MountKind) { all = append(all, MountPoint{path.Clean(at), kind}) }
+	add := func(at string, kind MountKind) { all = append(all, MountPoint{Path: path.Clean(at), Kind: kind}) }
 	if volume := p.Application.Spec.Volume; volume != nil {
 		for _, at := range volume.Paths {
 			add(string(at), Directory)
@@ -43,7 +45,9 @@ func (p Process) MountPoints(container Process) (all []MountPoint) {
 	}
 	for _, mount := range p.Workload.Mounts {
 		if kind := kindOfMount(mount); kind == Directory || !container.IsSidecar {
-			add(mount.Path, kind)
+			// An odd octal digit includes the permission to execute.
+			isExecutable := strings.ContainsAny(mount.Mode, "1357")
+			all = append(all, MountPoint{Path: path.Clean(mount.Path), Kind: kind, IsExecutable: isExecutable})
 		}
 	}
 	for at := range container.Workload.Files {
@@ -99,7 +103,8 @@ func (p Process) CheckMounts(works func(paths ...string) bool) *status.Error {
 		}
 		if program := container.mountedProgram(points); program != "" {
 			return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.command runs %s, but files from a ConfigMap or "+
-				"Secret are not executable. Name the interpreter first, as in [sh, %[2]s]", container.Field, program)
+				"Secret are not executable. Name the interpreter first, as in [sh, %[2]s], or list the file in "+
+				`spec.workload.mounts with mode: "0755"`, container.Field, program)
 		}
 	}
 	return nil
@@ -117,15 +122,16 @@ func (m MountPoint) admits(inner MountPoint) bool {
 	return m.Kind == Directory
 }
 
-// mountedProgram returns the program of a container's command if it is a file from a ConfigMap or Secret, and otherwise
-// "".
+// mountedProgram returns the program of a container's command if it is a file from a ConfigMap or Secret that is not
+// executable, and otherwise "".
 func (p Process) mountedProgram(points []MountPoint) string {
 	if len(p.Workload.Command) == 0 {
 		return ""
 	}
 	program := path.Clean(p.Workload.Command[0])
 	outer := enclosing(points, program)
-	if slices.Contains(points, MountPoint{program, File}) || (outer != nil && outer.Kind == KeyDirectory) {
+	isInDirectory := outer != nil && outer.Kind == KeyDirectory && !outer.IsExecutable
+	if isInDirectory || slices.Contains(points, MountPoint{Path: program, Kind: File}) {
 		return program
 	}
 	return ""

@@ -14,8 +14,6 @@ const (
 	// MountPrefix begins the name of each pod volume that comes from spec.workload.mounts. It identifies these volumes
 	// in the pod templates of earlier revisions.
 	MountPrefix = "mount-"
-	// SecretStoreDriver is the name of the Secrets Store CSI driver, which mounts a SecretProviderClass.
-	SecretStoreDriver = "secrets-store.csi.k8s.io"
 
 	mountsField = "workload.mounts"
 )
@@ -74,10 +72,17 @@ func MountsSecretStore(app *v1alpha1.Application) bool {
 }
 
 // PodMountsSecretStore reports whether a rendered pod mounts a SecretProviderClass.
-func PodMountsSecretStore(pod *corev1.PodSpec) bool {
-	return slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool {
-		return strings.HasPrefix(v.Name, MountPrefix) && v.CSI != nil
-	})
+func PodMountsSecretStore(pod *corev1.PodSpec) bool { return SecretStoreDriverOf(pod) != "" }
+
+// SecretStoreDriverOf returns the CSI driver with which a rendered pod mounts a SecretProviderClass, or "" if it mounts
+// none.
+func SecretStoreDriverOf(pod *corev1.PodSpec) string {
+	for i := range pod.Volumes {
+		if volume := &pod.Volumes[i]; strings.HasPrefix(volume.Name, MountPrefix) && volume.CSI != nil {
+			return volume.CSI.Driver
+		}
+	}
+	return ""
 }
 
 // MarkSynced sets [Use.Synced] in the uses of a pod that mounts a SecretProviderClass. The operator cannot tell which

@@ -2,6 +2,7 @@ package spec
 
 import (
 	"slices"
+	"strconv"
 
 	"k8s.io/utils/ptr"
 
@@ -13,6 +14,10 @@ import (
 // ports have no appProtocol field to store it in.
 const AnnotationAppProtocol = v1alpha1.Domain + "/app-protocol."
 
+// AnnotationServicePort is the prefix of the pod template annotations that store the servicePort of each port, for the
+// same reason as [AnnotationAppProtocol].
+const AnnotationServicePort = v1alpha1.Domain + "/service-port."
+
 // PortsOf returns the ports that a process and its sidecars serve. If the process still runs an earlier revision that
 // declares ports, it returns those ports instead of the ports in the spec.
 func PortsOf(p Process) (ports []v1alpha1.Port) {
@@ -20,10 +25,13 @@ func PortsOf(p Process) (ports []v1alpha1.Port) {
 		template := p.Earlier.Template()
 		for _, port := range template.Spec.Containers[0].Ports {
 			name := ptr.Deref(port.Name, "")
+			// A port without the annotation has no servicePort.
+			servicePort, _ := strconv.ParseUint(template.Annotations[AnnotationServicePort+name], 10, 16)
 			ports = append(ports, v1alpha1.Port{
 				Name:          name,
 				ContainerPort: ptr.Deref(port.ContainerPort, 0),
 				AppProtocol:   template.Annotations[AnnotationAppProtocol+name],
+				ServicePort:   int32(servicePort),
 			})
 		}
 	}
@@ -36,6 +44,14 @@ func PortsOf(p Process) (ports []v1alpha1.Port) {
 // HasPortNumber reports whether one of the ports has the given container port number.
 func HasPortNumber(ports []v1alpha1.Port, number int32) bool {
 	return slices.ContainsFunc(ports, func(p v1alpha1.Port) bool { return p.ContainerPort == number })
+}
+
+// OffersNumber reports whether the Service for the given ports has a port with the given number, which may be a
+// containerPort or a servicePort.
+func OffersNumber(ports []v1alpha1.Port, number int32) bool {
+	return number != 0 && slices.ContainsFunc(ports, func(p v1alpha1.Port) bool {
+		return p.ContainerPort == number || p.ServicePort == number
+	})
 }
 
 // HasPort reports whether one of the ports has the given name.

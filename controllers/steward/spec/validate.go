@@ -40,6 +40,11 @@ func (p Process) CheckSidecars() *status.Error {
 						"once, under the container that listens on it",
 					s.Field, port.Name)
 			}
+			if OffersNumber(taken, port.ContainerPort) || OffersNumber(taken, port.ServicePort) {
+				return status.Stalled("", v1alpha1.ReasonInvalid,
+					"spec.%s.ports[%s] needs a number that the Service already offers for another port in the pod. "+
+						"Choose another servicePort", s.Field, port.Name)
+			}
 			taken = append(taken, port)
 		}
 		if problem := s.CheckImage(); problem != nil {

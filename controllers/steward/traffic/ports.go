@@ -29,13 +29,13 @@ func KeptPorts(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) [
 		slices.ContainsFunc(wanted, func(port v1alpha1.Port) bool { return !declares(d, port) })
 	var ours []corev1.ServicePort
 	for _, port := range existing.Service.Spec.Ports {
-		isFormer := !spec.HasPortNumber(wanted, port.Port)
+		isFormer := !spec.OffersNumber(wanted, port.Port)
 		isOurForm := port.Name != "" && cmp.Or(port.Protocol, corev1.ProtocolTCP) == corev1.ProtocolTCP
-		if !isOurForm || (isFormer && wasAddedByOthers(existing.Service, port.Port)) {
+		if !isOurForm || (isFormer && WasAddedByOthers(existing.Service, port.Port)) {
 			continue
 		}
 		ours = append(ours, port)
-		if !inUse && isFormer {
+		if !inUse && !spec.HasPortNumber(wanted, port.Port) {
 			inUse = isRouted(snap, p.Name, port.Port) || spec.HasPortNumber(declaredPorts(d), port.Port)
 		}
 	}
@@ -71,9 +71,9 @@ func isRouted(snap *live.Snapshot, service string, port int32) bool {
 	})
 }
 
-// wasAddedByOthers reports whether a Service port is owned by a field manager other than the operator. This happens,
+// WasAddedByOthers reports whether a Service port is owned by a field manager other than the operator. This happens,
 // for example, when the operator has adopted an existing Service.
-func wasAddedByOthers(service *corev1.Service, number int32) bool {
+func WasAddedByOthers(service *corev1.Service, number int32) bool {
 	return apply.SetByOthers(service, "spec", "ports", fieldpath.KeyByFields("port", int(number), "protocol", "TCP"))
 }
 

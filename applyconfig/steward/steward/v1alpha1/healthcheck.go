@@ -29,12 +29,19 @@ type HealthCheckApplyConfiguration struct {
 	// Defaults to 3.
 	FailureThreshold *int32 `json:"failureThreshold,omitempty"`
 	// liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
-	// container has ten minutes to pass the check. Defaults to false.
+	// container has startupSeconds to pass the check. Defaults to false.
 	Liveness *bool `json:"liveness,omitempty"`
-	// livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
-	// and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+	// livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port and
+	// host as the readiness check, and a starting container has startupSeconds to pass it. Use it if the readiness
 	// path depends on a database.
 	LivenessPath *string `json:"livenessPath,omitempty"`
+	// livenessSeconds is how long the liveness probe must keep failing before the container is restarted, such as 120.
+	// Setting it turns on the liveness probe. Defaults to periodSeconds times failureThreshold.
+	LivenessSeconds *int32 `json:"livenessSeconds,omitempty"`
+	// startupSeconds is how long a starting container may take to pass the check before it is restarted, such as 1200.
+	// The time begins after initialDelaySeconds, and a rollout does not time out before it ends. Defaults to 600 for a
+	// sidecar or with a liveness probe, and to no limit otherwise.
+	StartupSeconds *int32 `json:"startupSeconds,omitempty"`
 }
 
 // HealthCheckApplyConfiguration constructs a declarative configuration of the HealthCheck type for use with
@@ -130,5 +137,21 @@ func (b *HealthCheckApplyConfiguration) WithLiveness(value bool) *HealthCheckApp
 // If called multiple times, the LivenessPath field is set to the value of the last call.
 func (b *HealthCheckApplyConfiguration) WithLivenessPath(value string) *HealthCheckApplyConfiguration {
 	b.LivenessPath = &value
+	return b
+}
+
+// WithLivenessSeconds sets the LivenessSeconds field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the LivenessSeconds field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithLivenessSeconds(value int32) *HealthCheckApplyConfiguration {
+	b.LivenessSeconds = &value
+	return b
+}
+
+// WithStartupSeconds sets the StartupSeconds field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the StartupSeconds field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithStartupSeconds(value int32) *HealthCheckApplyConfiguration {
+	b.StartupSeconds = &value
 	return b
 }

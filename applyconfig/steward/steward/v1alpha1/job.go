@@ -176,6 +176,14 @@ func (b *JobApplyConfiguration) WithPriorityClassName(value string) *JobApplyCon
 	return b
 }
 
+// WithRunAsGroup sets the RunAsGroup field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunAsGroup field is set to the value of the last call.
+func (b *JobApplyConfiguration) WithRunAsGroup(value int64) *JobApplyConfiguration {
+	b.ProcessApplyConfiguration.RunAsGroup = &value
+	return b
+}
+
 // WithSchedule sets the Schedule field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the Schedule field is set to the value of the last call.

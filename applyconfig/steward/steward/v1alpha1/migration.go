@@ -159,6 +159,14 @@ func (b *MigrationApplyConfiguration) WithPriorityClassName(value string) *Migra
 	return b
 }
 
+// WithRunAsGroup sets the RunAsGroup field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunAsGroup field is set to the value of the last call.
+func (b *MigrationApplyConfiguration) WithRunAsGroup(value int64) *MigrationApplyConfiguration {
+	b.ProcessApplyConfiguration.RunAsGroup = &value
+	return b
+}
+
 // WithTimeout sets the Timeout field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the Timeout field is set to the value of the last call.

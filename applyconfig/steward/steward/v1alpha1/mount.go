@@ -28,6 +28,9 @@ type MountApplyConfiguration struct {
 	SubPath *string `json:"subPath,omitempty"`
 	// writable allows the containers to write to a claim. Defaults to false. The other sources are always read-only.
 	Writable *bool `json:"writable,omitempty"`
+	// mode sets the permissions of the files from a Secret or ConfigMap, as four octal digits in quotes, such as
+	// "0755". With fsGroup or spec.volume, that group can always read the files. Defaults to "0644".
+	Mode *string `json:"mode,omitempty"`
 }
 
 // MountApplyConfiguration constructs a declarative configuration of the Mount type for use with
@@ -89,5 +92,13 @@ func (b *MountApplyConfiguration) WithSubPath(value string) *MountApplyConfigura
 // If called multiple times, the Writable field is set to the value of the last call.
 func (b *MountApplyConfiguration) WithWritable(value bool) *MountApplyConfiguration {
 	b.Writable = &value
+	return b
+}
+
+// WithMode sets the Mode field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Mode field is set to the value of the last call.
+func (b *MountApplyConfiguration) WithMode(value string) *MountApplyConfiguration {
+	b.Mode = &value
 	return b
 }

@@ -16,6 +16,9 @@ type PortApplyConfiguration struct {
 	// appProtocol tells proxies which application protocol the port uses, such as kubernetes.io/h2c for gRPC without
 	// TLS.
 	AppProtocol *string `json:"appProtocol,omitempty"`
+	// servicePort is a second number under which the Service offers this port, such as 80. The Service always offers
+	// containerPort too. Changing it restarts the pods.
+	ServicePort *int32 `json:"servicePort,omitempty"`
 }
 
 // PortApplyConfiguration constructs a declarative configuration of the Port type for use with
@@ -53,5 +56,13 @@ func (b *PortApplyConfiguration) WithProtocol(value string) *PortApplyConfigurat
 // If called multiple times, the AppProtocol field is set to the value of the last call.
 func (b *PortApplyConfiguration) WithAppProtocol(value string) *PortApplyConfiguration {
 	b.AppProtocol = &value
+	return b
+}
+
+// WithServicePort sets the ServicePort field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ServicePort field is set to the value of the last call.
+func (b *PortApplyConfiguration) WithServicePort(value int32) *PortApplyConfiguration {
+	b.ServicePort = &value
 	return b
 }

@@ -10,7 +10,7 @@ import (
 // with apply.
 //
 // Process contains the settings in which a migration, worker or job differs from the workload. The process inherits all
-// other container and pod settings from the workload, except for args, ports, healthCheck and sidecars.
+// other container and pod settings from the workload, except for args, ports, healthCheck, preStop and sidecars.
 type ProcessApplyConfiguration struct {
 	// image is the container image of this process, such as ghcr.io/org/app:v1.0.0. Defaults to the workload's image.
 	// If you set it, the process does not inherit the workload's command.
@@ -47,6 +47,8 @@ type ProcessApplyConfiguration struct {
 	// priorityClassName is the PriorityClass of this process's pods, such as low-priority. Defaults to the workload's
 	// class.
 	PriorityClassName *string `json:"priorityClassName,omitempty"`
+	// runAsGroup is the primary group ID that this process runs as. Defaults to the workload's runAsGroup.
+	RunAsGroup *int64 `json:"runAsGroup,omitempty"`
 }
 
 // ProcessApplyConfiguration constructs a declarative configuration of the Process type for use with
@@ -187,5 +189,13 @@ func (b *ProcessApplyConfiguration) WithTolerations(values ...v1.Toleration) *Pr
 // If called multiple times, the PriorityClassName field is set to the value of the last call.
 func (b *ProcessApplyConfiguration) WithPriorityClassName(value string) *ProcessApplyConfiguration {
 	b.PriorityClassName = &value
+	return b
+}
+
+// WithRunAsGroup sets the RunAsGroup field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunAsGroup field is set to the value of the last call.
+func (b *ProcessApplyConfiguration) WithRunAsGroup(value int64) *ProcessApplyConfiguration {
+	b.RunAsGroup = &value
 	return b
 }

@@ -13,7 +13,7 @@ import (
 type RolloutApplyConfiguration struct {
 	// timeout is how long a rollout may make no progress before it counts as failed. The timer starts after the
 	// migration has finished. If an old pod must terminate before its replacement starts, the timer only starts once
-	// the old pod is gone. Defaults to 10m.
+	// the old pod is gone. The timeout is extended to cover the startupSeconds of a health check. Defaults to 10m.
 	Timeout *stewardv1alpha1.Timeout `json:"timeout,omitempty"`
 	// onFailure determines what happens when a rollout fails. Wait leaves the old and new pods in place. Rollback
 	// returns to the last revision that served successfully, provided that the new revision has never served. Do not

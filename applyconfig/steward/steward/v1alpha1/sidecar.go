@@ -45,6 +45,11 @@ type SidecarApplyConfiguration struct {
 	// readOnlyRootFilesystem makes the root filesystem of the sidecar read-only. Defaults to the setting of its
 	// process.
 	ReadOnlyRootFilesystem *bool `json:"readOnlyRootFilesystem,omitempty"`
+	// runAsGroup is the primary group ID that the sidecar runs as. Defaults to the runAsGroup of its process.
+	RunAsGroup *int64 `json:"runAsGroup,omitempty"`
+	// envFrom lists Secrets and ConfigMaps whose entries become environment variables of the sidecar. The pods restart
+	// when these entries change.
+	EnvFrom []EnvSourceApplyConfiguration `json:"envFrom,omitempty"`
 }
 
 // SidecarApplyConfiguration constructs a declarative configuration of the Sidecar type for use with
@@ -180,5 +185,26 @@ func (b *SidecarApplyConfiguration) WithRunAsUser(value int64) *SidecarApplyConf
 // If called multiple times, the ReadOnlyRootFilesystem field is set to the value of the last call.
 func (b *SidecarApplyConfiguration) WithReadOnlyRootFilesystem(value bool) *SidecarApplyConfiguration {
 	b.ReadOnlyRootFilesystem = &value
+	return b
+}
+
+// WithRunAsGroup sets the RunAsGroup field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunAsGroup field is set to the value of the last call.
+func (b *SidecarApplyConfiguration) WithRunAsGroup(value int64) *SidecarApplyConfiguration {
+	b.RunAsGroup = &value
+	return b
+}
+
+// WithEnvFrom adds the given value to the EnvFrom field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the EnvFrom field.
+func (b *SidecarApplyConfiguration) WithEnvFrom(values ...*EnvSourceApplyConfiguration) *SidecarApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithEnvFrom")
+		}
+		b.EnvFrom = append(b.EnvFrom, *values[i])
+	}
 	return b
 }

@@ -32,6 +32,10 @@ type WorkerApplyConfiguration struct {
 	// terminationGracePeriodSeconds is how long the worker has to finish its work after it receives SIGTERM. Defaults
 	// to the workload's value.
 	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
+	// preStop is a command that runs in the container before it receives SIGTERM, such as [/app/drain, --wait]. It is
+	// not run in a shell, and its time counts toward terminationGracePeriodSeconds. For this worker, it replaces the
+	// sleep of drainSeconds. It is not inherited from the workload.
+	PreStop []string `json:"preStop,omitempty"`
 }
 
 // WorkerApplyConfiguration constructs a declarative configuration of the Worker type for use with
@@ -183,6 +187,14 @@ func (b *WorkerApplyConfiguration) WithPriorityClassName(value string) *WorkerAp
 	return b
 }
 
+// WithRunAsGroup sets the RunAsGroup field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunAsGroup field is set to the value of the last call.
+func (b *WorkerApplyConfiguration) WithRunAsGroup(value int64) *WorkerApplyConfiguration {
+	b.ProcessApplyConfiguration.RunAsGroup = &value
+	return b
+}
+
 // WithReplicas sets the Replicas field in the declarative configuration to the given value
 // and returns the receiver, so that objects can be built by chaining "With" function invocations.
 // If called multiple times, the Replicas field is set to the value of the last call.
@@ -233,5 +245,15 @@ func (b *WorkerApplyConfiguration) WithHealthCheck(value *HealthCheckApplyConfig
 // If called multiple times, the TerminationGracePeriodSeconds field is set to the value of the last call.
 func (b *WorkerApplyConfiguration) WithTerminationGracePeriodSeconds(value int64) *WorkerApplyConfiguration {
 	b.TerminationGracePeriodSeconds = &value
+	return b
+}
+
+// WithPreStop adds the given value to the PreStop field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the PreStop field.
+func (b *WorkerApplyConfiguration) WithPreStop(values ...string) *WorkerApplyConfiguration {
+	for i := range values {
+		b.PreStop = append(b.PreStop, values[i])
+	}
 	return b
 }

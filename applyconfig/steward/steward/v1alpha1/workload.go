@@ -70,8 +70,8 @@ type WorkloadApplyConfiguration struct {
 	// 30.
 	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
 	// drainSeconds is how long a terminating pod keeps serving before it receives SIGTERM, so that load balancers have
-	// time to stop sending requests to it. It applies to the workload and to workers if they have ports, and is added
-	// to terminationGracePeriodSeconds. Defaults to 5.
+	// time to stop sending requests to it. It applies to the workload and to workers if they have ports and no
+	// preStop, and is added to terminationGracePeriodSeconds. Defaults to 5.
 	DrainSeconds *int64 `json:"drainSeconds,omitempty"`
 	// apiToken mounts a token for the Kubernetes API into the pods of all processes, including their sidecars. The
 	// token belongs to the ServiceAccount with the Application's name, which has no permissions until you bind a role
@@ -100,6 +100,17 @@ type WorkloadApplyConfiguration struct {
 	// serviceAccountAnnotations are added to the Application's ServiceAccount, for example to assign a cloud identity.
 	// Changing them does not restart the pods.
 	ServiceAccountAnnotations map[string]string `json:"serviceAccountAnnotations,omitempty"`
+	// runAsGroup is the primary group ID that the container runs as. Defaults to the group that the image specifies
+	// for the user, or to the root group if there is none.
+	RunAsGroup *int64 `json:"runAsGroup,omitempty"`
+	// fsGroup is the ID of the group that owns the pods' volumes, so that a user other than root can write to them. It
+	// applies to all processes. Setting or changing it can change the group of the existing files on the volume and on
+	// writable claims. With spec.volume, it defaults to runAsUser, or else to 1000.
+	FSGroup *int64 `json:"fsGroup,omitempty"`
+	// preStop is a command that runs in the container before it receives SIGTERM, such as [/app/drain, --wait]. It is
+	// not run in a shell, and its time counts toward terminationGracePeriodSeconds. It replaces the sleep of
+	// drainSeconds, so it should keep the container serving for a few seconds. Other processes do not inherit it.
+	PreStop []string `json:"preStop,omitempty"`
 }
 
 // WorkloadApplyConfiguration constructs a declarative configuration of the Workload type for use with
@@ -417,6 +428,32 @@ func (b *WorkloadApplyConfiguration) WithServiceAccountAnnotations(entries map[s
 	}
 	for k, v := range entries {
 		b.ServiceAccountAnnotations[k] = v
+	}
+	return b
+}
+
+// WithRunAsGroup sets the RunAsGroup field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RunAsGroup field is set to the value of the last call.
+func (b *WorkloadApplyConfiguration) WithRunAsGroup(value int64) *WorkloadApplyConfiguration {
+	b.RunAsGroup = &value
+	return b
+}
+
+// WithFSGroup sets the FSGroup field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the FSGroup field is set to the value of the last call.
+func (b *WorkloadApplyConfiguration) WithFSGroup(value int64) *WorkloadApplyConfiguration {
+	b.FSGroup = &value
+	return b
+}
+
+// WithPreStop adds the given value to the PreStop field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the PreStop field.
+func (b *WorkloadApplyConfiguration) WithPreStop(values ...string) *WorkloadApplyConfiguration {
+	for i := range values {
+		b.PreStop = append(b.PreStop, values[i])
 	}
 	return b
 }

@@ -122,6 +122,7 @@ func (r *Revisions) fieldsByOwner(number int64) map[string]fields {
 		switch name := strings.TrimPrefix(p.Name, r.app.Name+"-"); {
 		case i == 0:
 			f.set("strategy", p.Deployment.Strategy)
+			f.set("fsGroup", chosenGroup(p.Template()))
 			f.setDataServices(r.app, p.Template().Spec.Containers[0].Env)
 		case p.Deployment != nil:
 			owner = "workers[" + name + "]"
@@ -162,6 +163,7 @@ func podFields(template *corev1ac.PodTemplateSpecApplyConfiguration) fields {
 	f.set("ports", main.Ports)
 	for _, port := range main.Ports {
 		f["ports"] += template.Annotations[spec.AnnotationAppProtocol+ptr.Deref(port.Name, "")]
+		f["ports"] += "/" + template.Annotations[spec.AnnotationServicePort+ptr.Deref(port.Name, "")]
 	}
 	f.setSources(main.EnvFrom)
 	// Only a volume that is not shared gives the pods an affinity to each other.
@@ -170,14 +172,28 @@ func podFields(template *corev1ac.PodTemplateSpecApplyConfiguration) fields {
 	return f
 }
 
-// setShutdown maps the grace period of a pod back to drainSeconds and terminationGracePeriodSeconds, whose sum it is.
-// Omitted values are replaced with their defaults, so that adding a port does not appear as a change of either field.
+// chosenGroup returns the fsGroup of the workload's pods, or 0 if they have none or only the default for their volume.
+func chosenGroup(template *corev1ac.PodTemplateSpecApplyConfiguration) int64 {
+	security := ptr.Deref(template.Spec.SecurityContext, corev1ac.PodSecurityContextApplyConfiguration{})
+	group := ptr.Deref(security.FSGroup, 0)
+	if template.Labels[steward.LabelVolume] != "" && group == ptr.Deref(security.RunAsUser, child.VolumeGroup) {
+		return 0
+	}
+	return group
+}
+
+// setShutdown maps the hook of a pod back to preStop, and its grace period to drainSeconds and
+// terminationGracePeriodSeconds, whose sum it is. Omitted values are replaced with their defaults, so that adding a port
+// does not appear as a change of either field.
 func (f fields) setShutdown(pod *corev1ac.PodSpecApplyConfiguration) {
 	grace := ptr.Deref(pod.TerminationGracePeriodSeconds, corev1.DefaultTerminationGracePeriodSeconds)
+	hooks := ptr.Deref(pod.Containers[0].Lifecycle, corev1ac.LifecycleApplyConfiguration{})
+	preStop := ptr.Deref(hooks.PreStop, corev1ac.LifecycleHandlerApplyConfiguration{})
 	var drain int64
-	if hooks := pod.Containers[0].Lifecycle; hooks != nil && hooks.PreStop != nil && hooks.PreStop.Sleep != nil {
-		drain = ptr.Deref(hooks.PreStop.Sleep.Seconds, 0)
+	if preStop.Sleep != nil {
+		drain = ptr.Deref(preStop.Sleep.Seconds, 0)
 	}
+	f.set("preStop", preStop.Exec)
 	f.set("drainSeconds", cmp.Or(drain, process.DefaultDrainSeconds))
 	f.set("terminationGracePeriodSeconds", grace-drain)
 }
@@ -250,6 +266,7 @@ func (f fields) setVolumes(pod *corev1ac.PodSpecApplyConfiguration) {
 func sidecarFields(c *corev1ac.ContainerApplyConfiguration) fields {
 	f := containerFields(c)
 	f.set("runOnce", c.RestartPolicy == nil)
+	f.set("envFrom", c.EnvFrom)
 	f.set("runAsUser", ptr.Deref(c.SecurityContext, corev1ac.SecurityContextApplyConfiguration{}).RunAsUser)
 	return f
 }
@@ -261,10 +278,12 @@ func containerFields(c *corev1ac.ContainerApplyConfiguration) fields {
 	f.set("command", c.Command)
 	f.set("args", c.Args)
 	f.set("resources", c.Resources)
-	f.set("readOnlyRootFilesystem", ptr.Deref(c.SecurityContext, corev1ac.SecurityContextApplyConfiguration{}).ReadOnlyRootFilesystem)
+	security := ptr.Deref(c.SecurityContext, corev1ac.SecurityContextApplyConfiguration{})
+	f.set("readOnlyRootFilesystem", security.ReadOnlyRootFilesystem)
+	f.set("runAsGroup", security.RunAsGroup)
 	// Ignore a TCP probe. The operator adds that probe to a container with a port even if the spec sets no healthCheck.
 	if c.ReadinessProbe != nil && c.ReadinessProbe.TCPSocket == nil {
-		f.set("healthCheck", c.ReadinessProbe, c.LivenessProbe)
+		f.set("healthCheck", c.ReadinessProbe, c.LivenessProbe, c.StartupProbe)
 	}
 	for _, variable := range c.Env {
 		f.set(envPrefix+ptr.Deref(variable.Name, ""), variable)

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strconv"
 
 	"k8s.io/apimachinery/pkg/util/validation"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
@@ -38,7 +39,7 @@ func mountClaims(pod *corev1ac.PodSpecApplyConfiguration, mounts []v1alpha1.Moun
 
 // mountConfiguration mounts the Secrets, ConfigMaps and SecretProviderClasses in spec.workload.mounts into the main
 // container. Call it after the sidecars are rendered, because they do not receive these mounts.
-func mountConfiguration(pod *corev1ac.PodSpecApplyConfiguration, mounts []v1alpha1.Mount) {
+func mountConfiguration(pod *corev1ac.PodSpecApplyConfiguration, mounts []v1alpha1.Mount, storeDriver string) {
 	for _, mount := range mounts {
 		// Select a single key in the volume too. With only a subPath, the kubelet would mount an empty directory in
 		// place of a missing key.
@@ -49,13 +50,15 @@ func mountConfiguration(pod *corev1ac.PodSpecApplyConfiguration, mounts []v1alph
 		switch {
 		case mount.Secret != "":
 			secret := corev1ac.SecretVolumeSource().WithSecretName(mount.Secret).WithItems(items...)
-			addMount(pod, mount, sourceVolume("secret", mount.Secret, mount.SubPath).WithSecret(secret))
+			secret.DefaultMode = fileMode(mount)
+			addMount(pod, mount, sourceVolume("secret"+mount.Mode, mount.Secret, mount.SubPath).WithSecret(secret))
 		case mount.ConfigMap != "":
 			configMap := corev1ac.ConfigMapVolumeSource().WithName(mount.ConfigMap).WithItems(items...)
-			addMount(pod, mount, sourceVolume("configMap", mount.ConfigMap, mount.SubPath).WithConfigMap(configMap))
+			configMap.DefaultMode = fileMode(mount)
+			addMount(pod, mount, sourceVolume("configMap"+mount.Mode, mount.ConfigMap, mount.SubPath).WithConfigMap(configMap))
 		case mount.SecretProviderClass != "":
 			store := corev1ac.CSIVolumeSource().
-				WithDriver(spec.SecretStoreDriver).
+				WithDriver(storeDriver).
 				WithReadOnly(true).
 				WithVolumeAttributes(map[string]string{"secretProviderClass": mount.SecretProviderClass})
 			addMount(pod, mount, sourceVolume("store", mount.SecretProviderClass).WithCSI(store))
@@ -63,8 +66,17 @@ func mountConfiguration(pod *corev1ac.PodSpecApplyConfiguration, mounts []v1alph
 	}
 }
 
-// sourceVolume returns a volume that is named after its source, so that all mounts of one source share a volume. The
-// kubelet cannot start a pod that has two volumes for the same claim.
+// fileMode returns the permissions of the files of a mount, or nil if the mount does not set them.
+func fileMode(mount v1alpha1.Mount) *int32 {
+	mode, err := strconv.ParseInt(mount.Mode, 8, 32)
+	if err != nil {
+		return nil
+	}
+	return new(int32(mode))
+}
+
+// sourceVolume returns a volume that is named after its source, so that all mounts of one source with the same mode
+// share a volume. The kubelet cannot start a pod that has two volumes for the same claim.
 func sourceVolume(source ...string) *corev1ac.VolumeApplyConfiguration {
 	return corev1ac.Volume().WithName(spec.MountPrefix + pathKey(path.Join(source...)))
 }
