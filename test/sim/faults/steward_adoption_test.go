@@ -31,8 +31,10 @@ func adoptionScenarios() []scenario {
 		expectField(shopService, `{.spec.ports[?(@.port==80)].name}`, "old"),
 		expectCreations(shopService, 0), expectCreations(shopDeployment, 1))
 	applyForeignConfigMap := apply("{apiVersion: v1, kind: ConfigMap, metadata: {name: shop, namespace: platform}}")
+	offerPort80 := patch(shopApplication, "spec: {workload: {ports: [{name: http, containerPort: 8080, servicePort: 80}]}}")
 	chartObjects := together(
 		patch(shopDeployment, "spec: {template: {metadata: {labels: "+chartLabels+"}}}"),
+		patch(shopService, "spec: {ports: [{name: http, port: 80, protocol: TCP, targetPort: http}]}"),
 		apply("{apiVersion: v1, kind: ServiceAccount, metadata: {name: shop, namespace: platform}, "+
 			"automountServiceAccountToken: true}"),
 		apply("{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: chart, namespace: platform}, "+
@@ -40,12 +42,14 @@ func adoptionScenarios() []scenario {
 	)
 	return []scenario{
 		{name: "adoption-of-a-chart", before: prepared.and(chartObjects), steps: steps{
-			together(deploy, requestAdoption), expectUntouched,
+			together(deploy, offerPort80, requestAdoption), expectUntouched,
 			expectMessage("WorkloadReady", "ServiceAccount shop is not adopted"),
 			annotate(shopAccount, steward.AnnotationAdopt, "true"), advanceClock(time.Minute), expectUntouched,
 			expectMessage("WorkloadReady", "NetworkPolicy chart selects its pods"),
 			expectField(shopAccount, ownersPath, ""),
-			patch(shopApplication, "spec: {workload: {podLabels: {app.kubernetes.io/name: web}}}"), expectAdopted,
+			patch(shopApplication, "spec: {workload: {podLabels: {app.kubernetes.io/name: web}}}"),
+			expectReady(shopApplication), expectField(shopService, ownersPath, "Application"),
+			expectField(shopService, `{.spec.ports[?(@.port==80)].name}`, "http"), expectCreations(shopService, 0),
 			unannotate(shopApplication, steward.AnnotationAdopt), expectReady(shopApplication),
 			expectField(shopAccount, ownersPath, "Application"), expectCreations(shopAccount, 0),
 			expectField(shopAccount, "{.automountServiceAccountToken}", "true"),

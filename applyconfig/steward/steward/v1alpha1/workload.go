@@ -84,7 +84,8 @@ type WorkloadApplyConfiguration struct {
 	// secretFiles maps paths to the names of Secrets. Each Secret is mounted into the container as a directory. The
 	// pods restart when one of these Secrets changes. To mount a single key as a file, use mounts.
 	SecretFiles map[string]string `json:"secretFiles,omitempty"`
-	// podLabels are additional labels for the pods. Changing them restarts the pods.
+	// podLabels are additional labels for the pods. Changing them restarts the pods. The label app.kubernetes.io/name
+	// defaults to the name of the Application.
 	PodLabels map[string]string `json:"podLabels,omitempty"`
 	// podAnnotations are additional annotations for the pods. Changing them restarts the pods.
 	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`

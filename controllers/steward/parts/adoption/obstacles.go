@@ -147,23 +147,28 @@ func portObstacle(app *v1alpha1.Application, port corev1.ServicePort) string {
 	target := slices.IndexFunc(ours, func(p v1alpha1.Port) bool {
 		return port.TargetPort == intstr.FromString(p.Name) || port.TargetPort == intstr.FromInt32(p.ContainerPort)
 	})
-	same := slices.IndexFunc(ours, func(p v1alpha1.Port) bool { return p.ContainerPort == port.Port })
+	same := slices.IndexFunc(ours, func(p v1alpha1.Port) bool {
+		return p.ContainerPort == port.Port || p.ServicePort == port.Port
+	})
 	switch {
 	case cmp.Or(port.Protocol, corev1.ProtocolTCP) != corev1.ProtocolTCP:
 		return "is not TCP. Move that port to another Service"
 	case target < 0:
-		return fmt.Sprintf("targets port %s, which is not in the spec. Add the target port to spec.workload.ports",
-			port.TargetPort.String())
+		return fmt.Sprintf("targets port %s, which is not in the spec. Add it to spec.workload.ports, or set the "+
+			"targetPort in the Service to the number of a port in the spec", port.TargetPort.String())
 	case port.Name == "":
 		return "has no name. Give the port a name in the Service"
 	case same < 0 && spec.HasPort(ours, port.Name):
-		return fmt.Sprintf("is named %q, and a different port in the spec has the same name. Set the targetPort in "+
-			"the Service to a number, and rename the port in the spec", port.Name)
+		return fmt.Sprintf("is named %q, and a different port in the spec has the same name. Set servicePort: %d "+
+			"on that port, or rename the port in the spec", port.Name, port.Port)
 	case same < 0:
 		return ""
 	case same != target:
 		return "would forward to a different container port after the adoption. Remove this port number from " +
 			"spec.workload.ports"
+	// The servicePort gets the port's name, and renaming a Service port interrupts its traffic.
+	case cmp.Or(ours[same].ServicePort, port.Port) != port.Port:
+		return "would be renamed, because its port in the spec has a servicePort. Add the servicePort after the adoption"
 	case port.Name != ours[same].Name:
 		return fmt.Sprintf("is named %q, which differs from its name in the spec. Use the Service's port name in "+
 			"spec.workload.ports", port.Name)

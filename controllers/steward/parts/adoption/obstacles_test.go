@@ -36,6 +36,13 @@ service:
 		"unnamed in the old pod": {port("name: admin, port: 81, targetPort: 81"), ""},
 		"UDP":                    {port("name: web, port: 8080, targetPort: 8080, protocol: UDP"), "is not TCP"},
 
+		"a servicePort":                 {port("name: api, port: 90, targetPort: api"), ""},
+		"a servicePort, by number":      {port("name: api, port: 90, targetPort: 9000"), ""},
+		"a servicePort of another name": {port("name: http, port: 90, targetPort: 9000"), "Use the Service's port name"},
+		"a crossed servicePort":         {port("name: api, port: 90, targetPort: web"), "a different container port"},
+		"a missing servicePort":         {port("name: web, port: 80, targetPort: web"), "Set servicePort: 80"},
+		"a new servicePort":             {port("name: api, port: 9000, targetPort: api"), "would be renamed"},
+
 		"the old selector": {"service: {spec: {selector: {app: shop}}}", "the Service's only selector"},
 		"no label":         {"deployment: {spec: {template: {metadata: {labels: null}}}}", "lack the label"},
 		"more pods":        {"deployment: {spec: {replicas: 8}}", "it has 8 pods, but the Application would keep only 2"},
@@ -60,7 +67,8 @@ service:
 		"Flux":    {"deployment: {metadata: {labels: {kustomize.toolkit.fluxcd.io/name: a}}}", "Flux manages it"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := stewardtest.New(t, "workload: {ports: [{name: web, containerPort: 8080}, {name: admin, containerPort: 81}]}")
+			f := stewardtest.New(t, "workload: {ports: [{name: web, containerPort: 8080}, {name: admin, containerPort: 81}, "+
+				"{name: api, containerPort: 9000, servicePort: 90}]}")
 			var old adoption.Adoptee
 			f.Expect(yaml.Unmarshal([]byte(prepared), &old)).To(Succeed())
 			f.Expect(yaml.Unmarshal([]byte(c.change), &old)).To(Succeed())

@@ -678,13 +678,12 @@ spec:
                       type: object
                       x-kubernetes-validations:
                       - message: podLabels contains a key that is reserved for the
-                          operator. Do not set name, instance or managed-by under
-                          app.kubernetes.io/, or application, process-of or volume
-                          under platform.steward.sh/
-                        rule: '!(''app.kubernetes.io/name'' in self || ''app.kubernetes.io/instance''
-                          in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
-                          in self || ''platform.steward.sh/process-of'' in self ||
-                          ''platform.steward.sh/volume'' in self)'
+                          operator. Do not set instance or managed-by under app.kubernetes.io/,
+                          or application, process-of or volume under platform.steward.sh/
+                        rule: '!(''app.kubernetes.io/instance'' in self || ''app.kubernetes.io/managed-by''
+                          in self || ''platform.steward.sh/application'' in self ||
+                          ''platform.steward.sh/process-of'' in self || ''platform.steward.sh/volume''
+                          in self)'
                     priorityClassName:
                       description: |-
                         priorityClassName is the PriorityClass of this process's pods, such as low-priority. Defaults to the workload's
@@ -1541,11 +1540,11 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - message: podLabels contains a key that is reserved for the operator.
-                        Do not set name, instance or managed-by under app.kubernetes.io/,
+                        Do not set instance or managed-by under app.kubernetes.io/,
                         or application, process-of or volume under platform.steward.sh/
-                      rule: '!(''app.kubernetes.io/name'' in self || ''app.kubernetes.io/instance''
-                        in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
-                        in self || ''platform.steward.sh/process-of'' in self || ''platform.steward.sh/volume''
+                      rule: '!(''app.kubernetes.io/instance'' in self || ''app.kubernetes.io/managed-by''
+                        in self || ''platform.steward.sh/application'' in self ||
+                        ''platform.steward.sh/process-of'' in self || ''platform.steward.sh/volume''
                         in self)'
                   priorityClassName:
                     description: |-
@@ -3092,13 +3091,12 @@ spec:
                       type: object
                       x-kubernetes-validations:
                       - message: podLabels contains a key that is reserved for the
-                          operator. Do not set name, instance or managed-by under
-                          app.kubernetes.io/, or application, process-of or volume
-                          under platform.steward.sh/
-                        rule: '!(''app.kubernetes.io/name'' in self || ''app.kubernetes.io/instance''
-                          in self || ''app.kubernetes.io/managed-by'' in self || ''platform.steward.sh/application''
-                          in self || ''platform.steward.sh/process-of'' in self ||
-                          ''platform.steward.sh/volume'' in self)'
+                          operator. Do not set instance or managed-by under app.kubernetes.io/,
+                          or application, process-of or volume under platform.steward.sh/
+                        rule: '!(''app.kubernetes.io/instance'' in self || ''app.kubernetes.io/managed-by''
+                          in self || ''platform.steward.sh/application'' in self ||
+                          ''platform.steward.sh/process-of'' in self || ''platform.steward.sh/volume''
+                          in self)'
                     ports:
                       description: ports lists the ports that the worker listens on.
                         A worker with ports gets its own Service.
@@ -4428,16 +4426,18 @@ spec:
                   podLabels:
                     additionalProperties:
                       type: string
-                    description: podLabels are additional labels for the pods. Changing
-                      them restarts the pods.
+                    description: |-
+                      podLabels are additional labels for the pods. Changing them restarts the pods. The label app.kubernetes.io/name
+                      defaults to the name of the Application.
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
-                    - message: the labels app.kubernetes.io/name, app.kubernetes.io/instance,
-                        app.kubernetes.io/managed-by and platform.steward.sh/* are
-                        reserved for the operator. Use other keys
-                      rule: self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',
-                        'app.kubernetes.io/managed-by']) && !k.startsWith('platform.steward.sh/'))
+                    - message: the labels app.kubernetes.io/instance, app.kubernetes.io/managed-by
+                        and platform.steward.sh/* are reserved for the operator. Remove
+                        them. The operator sets app.kubernetes.io/instance to the
+                        name of the Application
+                      rule: self.all(k, !(k in ['app.kubernetes.io/instance', 'app.kubernetes.io/managed-by'])
+                        && !k.startsWith('platform.steward.sh/'))
                   ports:
                     description: ports lists the ports that the container listens
                       on. The Application's Service exposes the same ports.
