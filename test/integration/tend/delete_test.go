@@ -19,7 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
-// A sandbox that is retained after its App is deleted keeps its network policies and its quota.
+// A sandbox that is retained after its App is deleted keeps its network policies and its quota, but its owner loses
+// access.
 func TestRetain(t *testing.T) {
 	w := newWorld(t, alice).start()
 	w.Delete(w.app)
@@ -29,12 +30,13 @@ func TestRetain(t *testing.T) {
 		objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"),
 		objects.New("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"),
 		objects.New("v1", "ResourceQuota", w.box, "tend-caps"),
-		objects.New("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"),
 	} {
 		w.Expect(w.Read(o)).To(Succeed())
 		w.Expect(o.GetDeletionTimestamp()).To(BeNil())
 		w.Expect(o.GetOwnerReferences()).To(BeEmpty(), "or the garbage collector takes it")
 	}
+	binding := objects.New("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner")
+	w.Expect(w.Read(binding)).To(MatchError(apierrors.IsNotFound, "IsNotFound"))
 }
 
 // While the namespace is terminating, the NamespaceReady condition must report what is blocking its deletion.
