@@ -8,6 +8,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
@@ -115,6 +116,12 @@ func (w *world) countDeletion(r report) {
 	teams := &v1alpha1.TerdutTeamList{}
 	w.Expect(w.Admin.List(ctx, teams)).To(Succeed())
 	n := len(teams.Items)
+	destroy := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"deletionPolicy": "Delete"}}`))
+	w.parallel(n, func(i int) error { return w.Admin.Patch(ctx, &teams.Items[i], destroy) })
+	w.Eventually(func() ([]v1alpha1.TerdutTeam, error) {
+		err := w.Admin.List(ctx, teams)
+		return teams.Items, err
+	}).Should(HaveEach(Satisfy(func(team v1alpha1.TerdutTeam) bool { return team.Status.ObservedGeneration == team.Generation })))
 	w.restartAndReconcile(controllers.Options{Resync: defaultResync}, n)
 	progress(w.t, "deleting %d", n)
 	begin := time.Now()

@@ -135,7 +135,9 @@ func (w *world) waitForServer(done func() bool) {
 // team returns a TerdutTeam in one of the tenant namespaces, without creating it.
 func (w *world) team(tenant int, prefix string, i int) *v1alpha1.TerdutTeam {
 	name := fmt.Sprintf("%s-%04d", prefix, i)
-	return testenv.NewTeamResources(w.server, w.tenants[tenant%len(w.tenants)], name, name).Team
+	team := testenv.NewTeamResources(w.server, w.tenants[tenant%len(w.tenants)], name, name).Team
+	team.Spec.DeletionPolicy = "" // measure the default
+	return team
 }
 
 // createAll creates n teams across all tenant namespaces, and returns the number of seconds until they are Ready.
