@@ -119,7 +119,7 @@ func (r *Reconciler) reconcileSandbox(ctx context.Context, w *status.Writer, app
 		return found
 	}
 	found.SetCondition(ready(v1alpha1.ConditionClassReady, "AppClass "+box.Class.Name+" applies"))
-	ours, err := r.claimNamespace(ctx, w, box)
+	ours, err := r.claimNamespace(ctx, w, &box)
 	found.Add(err)
 	if !ours {
 		return found

@@ -36,12 +36,14 @@ func (r *Reconciler) readNamespace(ctx context.Context, box sandbox.Sandbox) (*c
 }
 
 // claimNamespace creates or updates the sandbox's namespace, and reports whether the namespace exists and belongs to
-// the App. The result can be true together with an error, if an existing namespace could not be updated.
-func (r *Reconciler) claimNamespace(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (ours bool, err error) {
-	live, err := r.readNamespace(ctx, box)
+// the App. The result can be true together with an error, if an existing namespace could not be updated. It sets
+// box.IsNew.
+func (r *Reconciler) claimNamespace(ctx context.Context, w *status.Writer, box *sandbox.Sandbox) (ours bool, err error) {
+	live, err := r.readNamespace(ctx, *box)
 	if err != nil {
 		return false, err
 	}
+	box.IsNew = live == nil
 	// An administrator has assigned an existing namespace to this App with the `app-ref` annotation. Add the owner
 	// annotation, which the apply package requires before it modifies an object.
 	if live != nil && live.Annotations[apply.OwnerAnnotation] == "" {

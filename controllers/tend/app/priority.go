@@ -45,8 +45,11 @@ func (r *Reconciler) allowedPriorities(ctx context.Context, box sandbox.Sandbox)
 // keptPriorities returns the PriorityClasses, other than the defaults, that the sandbox uses and that its existing quota
 // allows. Without that quota, every class was allowed.
 func (r *Reconciler) keptPriorities(ctx context.Context, box sandbox.Sandbox, defaults sets.Set[string]) (sets.Set[string], error) {
+	if box.IsNew {
+		return nil, nil
+	}
 	quota := &corev1.ResourceQuota{}
-	switch err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: sandbox.PriorityQuotaName}, quota); {
+	switch err := r.Client.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: sandbox.PriorityQuotaName}, quota); {
 	case apierrors.IsNotFound(err):
 		used, listErr := r.usedPriorities(ctx, box)
 		return used.Difference(defaults), listErr

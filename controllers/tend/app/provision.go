@@ -51,29 +51,30 @@ func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbo
 // shows the desired limits, because Kubernetes does not enforce a quota before then. The returned warnings name the
 // quotas that the current usage exceeds, and the PriorityClasses that are only tolerated.
 func (r *Reconciler) applyQuota(ctx context.Context, w *status.Writer, box sandbox.Sandbox) ([]warning.Warning, error) {
-	caps := box.Quota(box.Hard())
-	if err := r.apply(ctx, w, box.App, v1alpha1.ConditionCapsEnforced, caps, box.LimitRange()); err != nil {
-		return nil, err
-	}
-	live, failed := r.readEnforced(ctx, caps)
-	exceeded := box.QuotaWarnings(live)
-	quotas := []*corev1ac.ResourceQuotaApplyConfiguration{box.ExtraQuota()}
-	if allowed, unlisted, err := r.allowedPriorities(ctx, box); err == nil {
-		quotas, exceeded = append(quotas, box.PriorityQuota(allowed)), append(exceeded, unlisted...)
-	} else {
-		failed = cmp.Or(failed, err)
-	}
-	for _, quota := range quotas {
-		if quota == nil {
-			continue
-		}
+	var applied []*corev1ac.ResourceQuotaApplyConfiguration
+	var failed error
+	// Continue after an error, so that a mistake in one quota does not prevent the others from being applied.
+	put := func(quota *corev1ac.ResourceQuotaApplyConfiguration) {
 		err := r.apply(ctx, w, box.App, v1alpha1.ConditionCapsEnforced, quota)
 		if err == nil {
-			live, err = r.readEnforced(ctx, quota)
-			exceeded = append(exceeded, box.QuotaWarnings(live)...)
+			applied = append(applied, quota)
 		}
-		// Continue after an error, so that a mistake in one quota does not prevent the other from being applied.
 		failed = cmp.Or(failed, err)
+	}
+	put(box.Quota(box.Hard()))
+	if extra := box.ExtraQuota(); extra != nil {
+		put(extra)
+	}
+	allowed, exceeded, err := r.allowedPriorities(ctx, box)
+	if err == nil {
+		put(box.PriorityQuota(allowed))
+	}
+	// Apply the LimitRange last, which usually gives Kubernetes the time to enforce the quotas before they are read.
+	failed = cmp.Or(failed, err, r.apply(ctx, w, box.App, v1alpha1.ConditionCapsEnforced, box.LimitRange()))
+	for _, quota := range applied {
+		live, waiting := r.readEnforced(ctx, quota)
+		exceeded = append(exceeded, box.QuotaWarnings(live)...)
+		failed = cmp.Or(failed, waiting)
 	}
 	return exceeded, failed
 }

@@ -183,7 +183,8 @@ func (r *Reconciler) deletePods(ctx context.Context, pods []corev1.Pod, isDue fu
 // that has not run yet may have been assigned a stopped sandbox, such as that of a deleted App, and restarts it too.
 func (r *Reconciler) resume(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
 	isSuspended := box.App.Status.Suspension != nil
-	if !isSuspended && meta.IsStatusConditionTrue(box.App.Status.Conditions, v1alpha1.ConditionRunning) {
+	hasRun := meta.IsStatusConditionTrue(box.App.Status.Conditions, v1alpha1.ConditionRunning)
+	if !isSuspended && (hasRun || box.IsNew) {
 		return nil
 	}
 	if err := r.patchWorkloads(ctx, box, (*sandbox.Workload).Start); err != nil || !isSuspended {

@@ -51,6 +51,8 @@ type Sandbox struct {
 	// Stop is the reason why the sandbox must be suspended, as returned by [WhyStopped]. It is empty if the sandbox may
 	// run.
 	Stop string
+	// IsNew is true if the namespace was created during this reconcile, so that it cannot contain workloads yet.
+	IsNew bool
 }
 
 // Reference returns the value of the annotation that marks a namespace as belonging to an App. The value includes the
