@@ -15,7 +15,7 @@ func TestHelpHasGroups(t *testing.T) {
 	g := NewWithT(t)
 	stdout, _, err := execute("--help")
 	t.Log("\n" + stdout)
-	g.Expect(stdout, err).To(MatchRegexp(`\nCheck a manifest:\n  plan .*\n  render .*\n\n`))
+	g.Expect(stdout, err).To(MatchRegexp(`\nWrite and check a manifest:\n  convert .*\n  plan .*\n  render .*\n\n`))
 	g.Expect(stdout).NotTo(ContainSubstring("Additional Commands"), "each command is in a group")
 }
 

@@ -111,7 +111,7 @@ func (p *plugin) command() *cobra.Command {
 		c.Flags().BoolVarP(&p.all, "all-namespaces", "A", false, "include all namespaces")
 	}
 	addGroup(root, "Inspect resources", status, p.logs(), p.history())
-	addGroup(root, "Check a manifest", p.plan(), p.render())
+	addGroup(root, "Write and check a manifest", p.plan(), p.render(), p.convert())
 	addGroup(root, "Operate an Application", p.rollback(), p.restart(), p.runCommand(), p.psql(), p.dump(), p.backup(), p.restore(),
 		p.repair())
 	addGroup(root, "Control the operator", p.pause(), p.resume(), p.reconcile())

@@ -136,7 +136,8 @@ func (p *plugin) planOne(
 	change := plan.Compare(stored, m.Unstructured)
 	p.recordSevere(m.Key(), m.NewNotes(stored)...)
 	p.recordSevere(m.Key(), change.Warnings()...)
-	if !plan.HasChildren(m.Unstructured) || (change.IsEmpty() && !hasRemarks(resource.New(stored))) {
+	isAdopting := m.GetAnnotations()[steward.AnnotationAdopt] == "true"
+	if !plan.HasChildren(m.Unstructured) || (change.IsEmpty() && !hasRemarks(resource.New(stored)) && !isAdopting) {
 		return change, nil
 	}
 	var flags *operators.Settings
@@ -144,6 +145,9 @@ func (p *plugin) planOne(
 		flags = responsible[0].Settings()
 	}
 	all, err := plan.Children(ctx, cluster, flags, stored, m.Unstructured)
+	if err == nil {
+		err = plan.CompareAdopted(ctx, cluster, m.Unstructured, all)
+	}
 	change.Unseen = cluster.TakeUnseen()
 	p.remarkOnChildren(m, all)
 	if change.IsEmpty() {
