@@ -31,7 +31,7 @@ func KeptPorts(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) [
 	for _, port := range existing.Service.Spec.Ports {
 		isFormer := !spec.OffersNumber(wanted, port.Port)
 		isOurForm := port.Name != "" && cmp.Or(port.Protocol, corev1.ProtocolTCP) == corev1.ProtocolTCP
-		if !isOurForm || (isFormer && WasAddedByOthers(existing.Service, port.Port)) {
+		if !isOurForm || (isFormer && wasAddedByOthers(existing.Service, port.Port)) {
 			continue
 		}
 		ours = append(ours, port)
@@ -71,10 +71,20 @@ func isRouted(snap *live.Snapshot, service string, port int32) bool {
 	})
 }
 
-// WasAddedByOthers reports whether a Service port is owned by a field manager other than the operator. This happens,
+// wasAddedByOthers reports whether a Service port is owned by a field manager other than the operator. This happens,
 // for example, when the operator has adopted an existing Service.
-func WasAddedByOthers(service *corev1.Service, number int32) bool {
-	return apply.SetByOthers(service, "spec", "ports", fieldpath.KeyByFields("port", int(number), "protocol", "TCP"))
+func wasAddedByOthers(service *corev1.Service, number int32) bool {
+	return apply.SetByOthers(service, portPath(number)...)
+}
+
+// IsKeptByOthers reports whether a Service port would remain if the operator stopped applying it. That is the case for
+// the ports that an adopted Service already had.
+func IsKeptByOthers(service *corev1.Service, number int32) bool {
+	return apply.OthersOwn(service, portPath(number)...)
+}
+
+func portPath(number int32) []any {
+	return []any{"spec", "ports", fieldpath.KeyByFields("port", int(number), "protocol", "TCP")}
 }
 
 // declares reports whether the pod template of a Deployment contains a port with the given name and number.

@@ -64,7 +64,7 @@ func namedNumber(name string, numbers []int32, existing *corev1.Service) int32 {
 			continue
 		case slices.Contains(numbers, port.Port):
 			return port.Port
-		case hasSecondName && traffic.WasAddedByOthers(existing, port.Port):
+		case hasSecondName && traffic.IsKeptByOthers(existing, port.Port):
 			return 0
 		}
 	}
