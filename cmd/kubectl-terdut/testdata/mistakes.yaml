@@ -9,7 +9,7 @@ spec:
   owner: payments@example.com
   workload: {image: shop, readinessProbe: {httpGet: {path: /healthz}}}
 #> a.yaml: Application default/a
-#>   spec.workload.readinessProbe: unknown field: did you mean healthCheck? spec.workload also accepts apiToken, args, command, drainSeconds, env, envFrom, files, generate, image, imagePullSecrets, injectCredentials, mounts, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#>   spec.workload.readinessProbe: unknown field: did you mean healthCheck? spec.workload also accepts apiToken, args, command, drainSeconds, env, envFrom, files, fsGroup, generate, image, imagePullSecrets, injectCredentials, mounts, nodeSelector, podAnnotations, podLabels, ports, preStop, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsGroup, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 1 mistake
 ---
 # The replicas of a Deployment.
@@ -85,7 +85,7 @@ services:
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: shop}
-#> error: the manifest contains no terdut-operator resources: replace Deployment shop with an Application as described in docs/services/deploy.md, or see docs/services/adopt.md if it is already running
+#> error: the manifest contains no terdut-operator resources: turn Deployment shop into an Application with kubectl terdut convert, and see docs/services/adopt.md if it is already running
 ---
 # steward: a port as a number.
 apiVersion: platform.steward.sh/v1alpha1
@@ -96,7 +96,7 @@ spec:
   owner: payments@example.com
   workload: {image: shop, ports: [8080]}
 #> a.yaml: Application default/a
-#>   spec.workload.ports[0]: must be a block such as {containerPort: 8080, name: http}; it accepts the fields appProtocol, containerPort, name, protocol
+#>   spec.workload.ports[0]: must be a block such as {containerPort: 8080, name: http}; it accepts the fields appProtocol, containerPort, name, protocol, servicePort
 #> error: the manifest has 1 mistake
 ---
 # steward: a command line as text.
@@ -122,7 +122,7 @@ spec:
     image: shop
     database: {}
 #> a.yaml: Application default/a
-#>   spec.workload.database: unknown field: did you mean spec.database? spec.workload accepts apiToken, args, command, drainSeconds, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, mounts, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#>   spec.workload.database: unknown field: did you mean spec.database? spec.workload accepts apiToken, args, command, drainSeconds, env, envFrom, files, fsGroup, generate, healthCheck, image, imagePullSecrets, injectCredentials, mounts, nodeSelector, podAnnotations, podLabels, ports, preStop, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsGroup, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 1 mistake
 ---
 # steward: a tier that does not exist, and a choice in lower case.
@@ -175,7 +175,7 @@ spec:
   workload: {image: shop}
   workers: {mail: {args: [mail]}}
 #> a.yaml: Application default/a
-#>   spec.workers: must be a list such as [{name: mail}]; each entry accepts the fields args, command, env, healthCheck, image, name, nodeSelector, path, podAnnotations, podLabels, ports, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scaling, sidecars, terminationGracePeriodSeconds, tolerations
+#>   spec.workers: must be a list such as [{name: mail}]; each entry accepts the fields args, command, env, healthCheck, image, name, nodeSelector, path, podAnnotations, podLabels, ports, preStop, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsGroup, runAsUser, scaling, sidecars, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 1 mistake
 ---
 # steward: seconds without a unit, and a path without a slash.
@@ -229,7 +229,7 @@ spec:
   database: {backup: false}
 #> a.yaml: Application default/a
 #>   spec.database.backup: must be a block: write {enabled: false}
-#>   spec.workload.port: unknown field: did you mean ports or spec.workload.healthCheck.port? spec.workload also accepts apiToken, args, command, drainSeconds, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, mounts, nodeSelector, podAnnotations, podLabels, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#>   spec.workload.port: unknown field: did you mean ports or spec.workload.healthCheck.port? spec.workload also accepts apiToken, args, command, drainSeconds, env, envFrom, files, fsGroup, generate, healthCheck, image, imagePullSecrets, injectCredentials, mounts, nodeSelector, podAnnotations, podLabels, preStop, priorityClassName, readOnlyRootFilesystem, replicas, resources, runAsGroup, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
 #> error: the manifest has 2 mistakes
 ---
 # steward: a block that is turned off.
@@ -554,7 +554,7 @@ spec:
 #>   spec.workload.automountServiceAccountToken: unknown field: pods have no API token unless you set spec.workload.apiToken: true
 #>   spec.workload.imagePullPolicy: unknown field: remove it, and give each release a new tag or digest. Pushing to the same tag restarts no pods and runs no migration, and nodes may keep the old image
 #>   spec.workload.initContainers: unknown field: list each init container under the sidecars of its process, such as spec.workload.sidecars, and set runOnce: true. To change a database schema, use spec.migration instead
-#>   spec.workload.lifecycle: unknown field: hooks are not supported. In place of a preStop sleep, set spec.workload.drainSeconds. Do other cleanup when the process receives SIGTERM
+#>   spec.workload.lifecycle: unknown field: write the command of a preStop hook as the preStop of the workload or a worker, as in [sh, -c, 'sleep 5; nginx -s quit']. For only a sleep, set spec.workload.drainSeconds. Other hooks are not supported
 #>   spec.workload.volumeMounts: unknown field: list each Secret, ConfigMap, existing claim or SecretProviderClass in spec.workload.mounts, as in {path: /media, claim: media}. Use spec.workload.scratch for an emptyDir, and spec.volume for new storage
 #> error: the manifest has 6 mistakes
 ---
@@ -572,6 +572,67 @@ spec:
 #>   spec.workers[0].sidecars[0].volumeMounts: unknown field: list each Secret, ConfigMap, existing claim or SecretProviderClass in spec.workload.mounts, as in {path: /media, claim: media}. Use spec.workload.scratch for an emptyDir, and spec.volume for new storage
 #> error: the manifest has 2 mistakes
 ---
+# The probes, identity, Service ports and file modes of a Deployment.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload:
+    image: shop
+    livenessProbe: {httpGet: {path: /livez}}
+    startupProbe: {httpGet: {path: /livez}}
+    securityContext: {runAsGroup: 1000}
+    serviceAccountName: shop
+    ports: [{name: http, containerPort: 8080, port: 80}]
+    mounts: [{path: /scripts, configMap: scripts, defaultMode: 493}]
+  workers: [{name: api, ports: [{name: http, containerPort: 8080, targetPort: 8080}]}]
+#> a.yaml: Application default/a
+#>   spec.workers[0].ports[0].targetPort: unknown field: write a Service's targetPort as containerPort, and its port as servicePort, as in {name: http, containerPort: 8080, servicePort: 80}
+#>   spec.workload.livenessProbe: unknown field: in healthCheck, set liveness: true, or livenessPath for another path. Set healthCheck.livenessSeconds to the probe's periodSeconds times its failureThreshold
+#>   spec.workload.mounts[0].defaultMode: unknown field: set mode to four octal digits in quotes, such as "0755". Kubernetes prints modes as decimal numbers, so its 420 is "0644", and 493 is "0755"
+#>   spec.workload.ports[0].port: unknown field: write a Service's targetPort as containerPort, and its port as servicePort, as in {name: http, containerPort: 8080, servicePort: 80}
+#>   spec.workload.securityContext: unknown field: write runAsUser, runAsGroup and readOnlyRootFilesystem directly in the workload, another process or a sidecar, and fsGroup in spec.workload. To drop all capabilities and require a user other than root, set spec.workload.securityProfile: Restricted
+#>   spec.workload.serviceAccountName: unknown field: the pods use a ServiceAccount with the Application's name, which the operator creates. Move a cloud identity to spec.workload.serviceAccountAnnotations. For the Kubernetes API, bind your roles to that account and set spec.workload.apiToken: true
+#>   spec.workload.startupProbe: unknown field: set healthCheck.startupSeconds to the probe's periodSeconds times its failureThreshold
+#> error: the manifest has 7 mistakes
+---
+# The spec of a Deployment.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  selector: {matchLabels: {app: shop}}
+  template: {spec: {containers: [{name: shop, image: shop}]}}
+#> a.yaml: Application default/a
+#>   spec.selector: unknown field: this field belongs to a Deployment. Describe its container in spec.workload, or turn the whole Deployment into an Application with kubectl terdut convert
+#>   spec.template: unknown field: this field belongs to a Deployment. Describe its container in spec.workload, or turn the whole Deployment into an Application with kubectl terdut convert
+#> error: the manifest has 2 mistakes
+---
+# The root group, modes that YAML readers disagree about, and a hook in the form of a Deployment.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload:
+    image: shop
+    runAsGroup: 0
+    fsGroup: 0
+    preStop: {exec: {command: [quit]}}
+    mounts: [{path: /a, configMap: a-scripts, mode: 0755}, {path: /b, configMap: a-scripts, mode: "420"}]
+#> a.yaml: Application default/a
+#>   spec.workload.fsGroup: must be a whole number, from 1
+#>   spec.workload.mounts[0].mode: must be text such as "0755"
+#>   spec.workload.mounts[1].mode: must be text such as "0755"
+#>   spec.workload.preStop: must be a list such as [/app/drain, --wait]
+#>   spec.workload.runAsGroup: must be a whole number, from 1
+#> error: the manifest has 5 mistakes
+---
 # A mount in the form of a volumeMount.
 apiVersion: platform.steward.sh/v1alpha1
 kind: Application
@@ -581,7 +642,7 @@ spec:
   owner: payments@example.com
   workload: {image: shop, mounts: [{mountPath: /media, claim: media, readOnly: false}]}
 #> a.yaml: Application default/a
-#>   spec.workload.mounts[0].mountPath: unknown field: did you mean path? spec.workload.mounts[0] also accepts claim, configMap, secret, secretProviderClass, subPath, writable
+#>   spec.workload.mounts[0].mountPath: unknown field: did you mean path? spec.workload.mounts[0] also accepts claim, configMap, mode, secret, secretProviderClass, subPath, writable
 #>   spec.workload.mounts[0].path: is required: add text such as /etc/shop (path is where the source appears in the container)
-#>   spec.workload.mounts[0].readOnly: unknown field: spec.workload.mounts[0] accepts claim, configMap, path, secret, secretProviderClass, subPath, writable
+#>   spec.workload.mounts[0].readOnly: unknown field: spec.workload.mounts[0] accepts claim, configMap, mode, path, secret, secretProviderClass, subPath, writable
 #> error: the manifest has 3 mistakes

@@ -15,8 +15,7 @@ import (
 // counterparts maps field names from Deployments, PersistentVolumeClaims and Compose files to the equivalent fields of
 // the operator's resources.
 var counterparts = map[string]string{
-	"containers": "workload", "template": "workload", "ingress": "route", "size": "storage", "entrypoint": "command",
-	"readinessProbe": "healthCheck", "livenessProbe": "healthCheck", "startupProbe": "healthCheck",
+	"ingress": "route", "size": "storage", "entrypoint": "command", "readinessProbe": "healthCheck",
 }
 
 // optionalBlocks are the sections of an Application spec that enable a feature by being present. Users who are used to
@@ -57,18 +56,63 @@ var podKeys = map[string]string{
 	"volumeMounts": mountAdvice,
 	"initContainers": "list each init container under the sidecars of its process, such as spec.workload.sidecars, and " +
 		"set runOnce: true. To change a database schema, use spec.migration instead",
-	"lifecycle": "hooks are not supported. In place of a preStop sleep, set spec.workload.drainSeconds. Do other " +
-		"cleanup when the process receives SIGTERM",
+	"template":   convertAdvice,
+	"containers": convertAdvice,
+	"selector":   convertAdvice,
+	"lifecycle": "write the command of a preStop hook as the preStop of the workload or a worker, as in [sh, -c, " +
+		"'sleep 5; nginx -s quit']. For only a sleep, set spec.workload.drainSeconds. Other hooks are not supported",
+	"livenessProbe": "in healthCheck, set liveness: true, or livenessPath for another path. Set " +
+		"healthCheck.livenessSeconds to the probe's periodSeconds times its failureThreshold",
+	"startupProbe": "set healthCheck.startupSeconds to the probe's periodSeconds times its failureThreshold",
+	"securityContext": "write runAsUser, runAsGroup and readOnlyRootFilesystem directly in the workload, another " +
+		"process or a sidecar, and fsGroup in spec.workload. To drop all capabilities and require a user other than " +
+		"root, set spec.workload.securityProfile: Restricted",
+	"serviceAccountName": "the pods use a ServiceAccount with the Application's name, which the operator creates. " +
+		"Move a cloud identity to spec.workload.serviceAccountAnnotations. For the Kubernetes API, bind your roles " +
+		"to that account and set spec.workload.apiToken: true",
 	"automountServiceAccountToken": "pods have no API token unless you set spec.workload.apiToken: true",
 	"imagePullPolicy": "remove it, and give each release a new tag or digest. Pushing to the same tag restarts no " +
 		"pods and runs no migration, and nodes may keep the old image",
 }
+
+// entryKeys maps the keys of a pasted Service port or volume to advice. Each key begins with the name of the list in
+// whose entries it is written.
+var entryKeys = map[string]string{
+	"ports.port":       portAdvice,
+	"ports.targetPort": portAdvice,
+	"mounts.defaultMode": `set mode to four octal digits in quotes, such as "0755". Kubernetes prints modes as decimal ` +
+		`numbers, so its 420 is "0644", and 493 is "0755"`,
+}
+
+const portAdvice = "write a Service's targetPort as containerPort, and its port as servicePort, as in " +
+	"{name: http, containerPort: 8080, servicePort: 80}"
+
+const convertAdvice = "this field belongs to a Deployment. Describe its container in spec.workload, or turn the " +
+	"whole Deployment into an Application with kubectl terdut convert"
 
 const mountAdvice = "list each Secret, ConfigMap, existing claim or SecretProviderClass in spec.workload.mounts, as in " +
 	"{path: /media, claim: media}. Use spec.workload.scratch for an emptyDir, and spec.volume for new storage"
 
 // processBlock matches the path of an Application's spec, of one of its processes, and of a sidecar.
 var processBlock = regexp.MustCompile(`^spec(\.(workload|migration|(workers|jobs)\[\d+\])(\.sidecars\[\d+\])?)?$`)
+
+// processEntry matches the path of an entry in a list of a process or sidecar, and captures the name of the list.
+var processEntry = regexp.MustCompile(`^spec\.(?:workload|migration|workers|jobs)\b.*\.(\w+)\[\d+\]$`)
+
+// pastedFieldAdvice returns the advice for a field that comes from a Prometheus rule, a Deployment or a Service. It
+// returns "" for any other field.
+func pastedFieldAdvice(block *location, name string) string {
+	if strings.Contains(block.path, ".observability.alerts[") {
+		return prometheusKeys[name]
+	}
+	if describesPods(block) {
+		return podKeys[name]
+	}
+	if match := processEntry.FindStringSubmatch(block.path); match != nil {
+		return entryKeys[match[1]+"."+name]
+	}
+	return ""
+}
 
 // describesPods reports whether an object is a part of an Application into which users may paste the fields of a pod.
 func describesPods(block *location) bool {
@@ -88,10 +132,7 @@ func unknownField(block *location, name string) string {
 		return fmt.Sprintf("unknown field: %s is enabled whenever the block is present, so remove this line. To "+
 			"disable it, remove the whole block, and use kubectl terdut plan to check what would be deleted", block.path)
 	}
-	if text, found := prometheusKeys[name]; found && strings.Contains(block.path, ".observability.alerts[") {
-		return "unknown field: " + text
-	}
-	if text, found := podKeys[name]; found && describesPods(block) {
+	if text := pastedFieldAdvice(block, name); text != "" {
 		return "unknown field: " + text
 	}
 	near := counterparts[name]

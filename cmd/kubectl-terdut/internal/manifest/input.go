@@ -87,7 +87,7 @@ func AdviceForForeign(all []Manifest) string {
 				m.GetKind(), m.GetName(), kind.GroupVersion())
 		}
 		if m.GroupVersionKind().Group == "apps" {
-			return fmt.Sprintf("replace %s %s with an Application as described in docs/services/deploy.md, or see "+
+			return fmt.Sprintf("turn %s %s into an Application with kubectl terdut convert, and see "+
 				"docs/services/adopt.md if it is already running", m.GetKind(), m.GetName())
 		}
 	}
