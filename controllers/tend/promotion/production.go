@@ -119,7 +119,7 @@ var (
 	// URLs, flags and booleans.
 	harmless = regexp.MustCompile(`(?i)^([$<{/]|--|https?://|(true|false|yes|no|on|off|null|0|1)$)`)
 	variable = regexp.MustCompile(`\.env\[(.+)\]\.value$`)
-	argument = regexp.MustCompile(`^(.+\.(?:args|command))\[(\d+)\]$`)
+	argument = regexp.MustCompile(`^(.+\.(?:args|command|preStop))\[(\d+)\]$`)
 )
 
 // isSecret reports whether the value of a field looks like a secret. It checks the value itself, and also the name of

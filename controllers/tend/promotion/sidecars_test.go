@@ -40,3 +40,18 @@ spec:
 	}))
 	g.Expect(checkPromotable(valuesOf(application), valuesOf(application))).To(Succeed())
 }
+
+func TestHooksAndSourcesOfSidecarsAreReviewed(t *testing.T) {
+	g := NewWithT(t)
+	application := &unstructured.Unstructured{}
+	g.Expect(yaml.Unmarshal([]byte(`
+spec:
+  workload:
+    image: shop:1
+    preStop: [deregister, --token, abc]
+    sidecars: [{name: proxy, image: "proxy:1", envFrom: [{secretRef: {name: login}}, {configMapRef: {name: settings}}]}]`),
+		&application.Object)).To(Succeed())
+	g.Expect(requirements(application)).To(ContainElements([2]string{"Secret", "login"}, [2]string{"ConfigMap", "settings"}))
+	g.Expect(checkPromotable(valuesOf(application), valuesOf(application))).To(
+		MatchError(HaveSuffix("into a Secret: workload.preStop[2]")))
+}
