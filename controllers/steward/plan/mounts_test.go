@@ -23,6 +23,7 @@ func TestWarningsAboutMountedClaims(t *testing.T) {
 		readOnly = "workload: {image: a, mounts: [{path: /m, claim: media}]}\n"
 		writable = "workload: {image: a, mounts: [{path: /m, claim: media, writable: true}]}\n"
 		single   = "workload: {image: a, replicas: 1, strategy: Recreate, mounts: [{path: /m, claim: media}]}\n"
+		group    = "workload: {fsGroup: 2899}\n"
 		volume   = "volume: {storage: 1Gi, paths: {a: /a}}\n"
 	)
 	has := func(severity warning.Severity, text string) any {
@@ -34,16 +35,21 @@ func TestWarningsAboutMountedClaims(t *testing.T) {
 		stored, edit, modes string
 		want                []any
 	}{
-		"a shared claim":              {plain, writable, "ReadWriteMany", []any{noBackup}},
-		"a claim for one node":        {plain, readOnly, "ReadWriteOnce", []any{noBackup, oneNode}},
-		"many readers":                {plain, readOnly, "ReadWriteOnce, ReadOnlyMany", []any{noBackup}},
-		"many writers":                {plain, writable, "ReadWriteOnce, ReadOnlyMany", []any{noBackup, oneNode}},
-		"a single pod":                {plain, single, "ReadWriteOncePod", []any{noBackup}},
-		"a worker joins a single pod": {single, "workers: [{name: mail}]", "ReadWriteOnce", []any{oneNode}},
-		"a volume pins the pods":      {plain + volume, readOnly, "ReadWriteOnce", []any{noBackup}},
-		"a claim for one pod":         {plain + volume, readOnly + "workers: [{name: mail}]", "ReadWriteOncePod", []any{noBackup, has(warning.SeverityHint, "only one pod")}},
-		"a volume sets the group":     {writable, volume, "ReadWriteMany", []any{has(warning.SeverityData, "change the group")}},
-		"a later release":             {writable + volume, "workload: {image: b}", "ReadWriteMany", nil},
+		"a shared claim":               {plain, writable, "ReadWriteMany", []any{noBackup}},
+		"a claim for one node":         {plain, readOnly, "ReadWriteOnce", []any{noBackup, oneNode}},
+		"many readers":                 {plain, readOnly, "ReadWriteOnce, ReadOnlyMany", []any{noBackup}},
+		"many writers":                 {plain, writable, "ReadWriteOnce, ReadOnlyMany", []any{noBackup, oneNode}},
+		"a single pod":                 {plain, single, "ReadWriteOncePod", []any{noBackup}},
+		"a worker joins a single pod":  {single, "workers: [{name: mail}]", "ReadWriteOnce", []any{oneNode}},
+		"a volume pins the pods":       {plain + volume, readOnly, "ReadWriteOnce", []any{noBackup}},
+		"a claim for one pod":          {plain + volume, readOnly + "workers: [{name: mail}]", "ReadWriteOncePod", []any{noBackup, has(warning.SeverityHint, "only one pod")}},
+		"a volume sets the group":      {writable, volume, "ReadWriteMany", []any{has(warning.SeverityData, "change the group")}},
+		"fsGroup on a writable claim":  {writable, group, "ReadWriteMany", []any{has(warning.SeverityData, "media to 2899")}},
+		"fsGroup on a read-only claim": {readOnly, group, "ReadWriteMany", nil},
+		"fsGroup on a volume":          {plain + volume, group, "ReadWriteMany", []any{has(warning.SeverityData, "from 1000 to 2899")}},
+		"fsGroup names the default":    {plain + volume, "workload: {fsGroup: 1000}", "ReadWriteMany", nil},
+		"fsGroup on a new volume":      {plain, group + volume, "ReadWriteMany", nil},
+		"a later release":              {writable + volume, "workload: {image: b}", "ReadWriteMany", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.New(t, c.stored)

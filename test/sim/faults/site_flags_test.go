@@ -54,6 +54,7 @@ var siteFlags = map[string]struct {
 	"shared-storage-class":   {"shared", nil},
 	"storage-class":          {"fast", nil},
 	"database-storage-class": {"local", nil},
+	"secret-store-driver":    {"secrets-store-gke.csi.k8s.io", nil},
 	"data-nodes":             {`{"nodeSelector":{"pool":"data"},"tolerations":[{"key":"pool","value":"data"}]}`, nil},
 	"monitoring-labels":      {"release=prometheus", nil},
 	"prober-address":         {"blackbox.monitoring.svc:9115", []string{doesNotStart}},

@@ -58,6 +58,7 @@ func migrationInputs(spec *steward.ApplicationSpec) string {
 	workload.Args = nil
 	workload.Ports = nil
 	workload.HealthCheck = nil
+	workload.PreStop = nil
 	workload.Sidecars = nil
 	own := spec.Migration
 	if own.Resources != nil {
@@ -68,6 +69,9 @@ func migrationInputs(spec *steward.ApplicationSpec) string {
 	}
 	if own.RunAsUser != 0 {
 		workload.RunAsUser = 0
+	}
+	if own.RunAsGroup != 0 {
+		workload.RunAsGroup = 0
 	}
 	if own.ReadOnlyRootFilesystem != nil {
 		workload.ReadOnlyRootFilesystem = nil

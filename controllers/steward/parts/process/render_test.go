@@ -158,6 +158,31 @@ func TestScalingOfWorkers(t *testing.T) {
 		ConsistOf(HavePrefix("spec.workers[mail].scaling has no effect, because HorizontalPodAutoscaler keda-mail")))
 }
 
+func TestGroupsAreInherited(t *testing.T) {
+	const groups = "{..containers[*].securityContext.runAsGroup}/{..initContainers[*].securityContext.runAsGroup}/" +
+		"{..fsGroup} {..fsGroupChangePolicy}"
+	f := stewardtest.New(t, `
+workload: {runAsGroup: 10, fsGroup: 20, sidecars: [{name: a}, {name: b, runAsGroup: 11}]}
+workers: [{name: mail, runAsGroup: 12, sidecars: [{name: a}]}]
+jobs: [{name: tidy, schedule: '@daily'}]`)
+	f.Expect(f.Field(stewardtest.Workload, groups)).To(Equal("10/10 11/20 OnRootMismatch"))
+	f.Expect(f.Field("Deployment shop-mail", groups)).To(Equal("12/12/20 OnRootMismatch"))
+	f.Expect(f.Field("CronJob shop-tidy", groups)).To(Equal("10//20 OnRootMismatch"))
+}
+
+func TestHeldWorkloadKeepsItsServicePortAndStartupTime(t *testing.T) {
+	f := stewardtest.New(t, "workload: {image: 'shop:1', ports: [{name: http, containerPort: 8080, servicePort: 80}], "+
+		"healthCheck: {path: /, startupSeconds: 1320}}")
+	first := history.Pending(f.App, f.Snap, rollout.Choose(f.App, f.Snap))[0]
+	f.Applied()
+	f.Snap.Revisions = live.Revisions{History: revision.History{first.Record}, Content: first.Content}
+
+	f.Edit("{workload: {image: 'shop:2', healthCheck: null}, migration: {args: [migrate]}}")
+	f.App.Spec.Workload.Ports[0].ServicePort = 81
+	f.Expect(f.Field("Service shop", "{.spec.ports[*].port}")).To(Equal("8080 80"))
+	f.Expect(f.Field(stewardtest.Workload, "{.spec.progressDeadlineSeconds}")).To(Equal("1440"))
+}
+
 func TestHeldWorkloadScalesButKeepsItsImage(t *testing.T) {
 	f := stewardtest.New(t, "workload: {image: 'shop:1'}")
 	first := history.Pending(f.App, f.Snap, rollout.Choose(f.App, f.Snap))[0]

@@ -32,7 +32,8 @@ func TestSidecarGetsOnlyWhatItNames(t *testing.T) {
 func TestSourcesOfSidecarsAreUses(t *testing.T) {
 	for fields, want := range map[string]string{
 		"env: [{name: A, valueFrom: {secretKeyRef: {name: more, key: uri}}}]": "spec.workload.sidecars[proxy].env",
-		"secretFiles: {/tls: more}": "spec.workload.sidecars[proxy].secretFiles",
+		"envFrom: [{secretRef: {name: more}}]":                                "spec.workload.sidecars[proxy].envFrom",
+		"secretFiles: {/tls: more}":                                           "spec.workload.sidecars[proxy].secretFiles",
 	} {
 		f := stewardtest.New(t, withSidecar(fields))
 		f.Expect(f.Child(stewardtest.Workload).SkipApply).To(BeNil())
@@ -61,6 +62,10 @@ func TestInvalidSidecarsBlockTheirProcess(t *testing.T) {
 		{
 			withSidecar("ports: [{name: web, containerPort: 80}]"),
 			"sidecars[proxy].ports[web] has the same name or number as another port",
+		},
+		{
+			withSidecar("ports: [{name: web, containerPort: 8080, servicePort: 80}]"),
+			"sidecars[proxy].ports[web] needs a number that the Service already offers",
 		},
 		{withSidecar("files: {/a: b}, secretFiles: {/a/: b}"), "spec.workload.sidecars[proxy] mounts /a twice"},
 		{

@@ -56,6 +56,18 @@ func TestTraps(t *testing.T) {
 			"workload: {env: [{name: A}], sidecars: [{name: a, args: [$(A)]}]}",
 			"spec.workload.sidecars[a].args refers to $(A)",
 		},
+		{"workload: {sidecars: [{name: a, args: [$(A_uri)], envFrom: [{prefix: A_, secretRef: {name: a}}]}]}", ""},
+		{
+			"workload: {sidecars: [{name: a, args: [$(OTHER)], envFrom: [{secretRef: {name: a}}]}]}",
+			"spec.workload.sidecars[a].args refers to $(OTHER)",
+		},
+		{"workload: {sidecars: [{name: a, envFrom: [{configMapRef: {name: shop}}]}]}",
+			"spec.workload.sidecars[a].envFrom refers to ConfigMap shop, but the operator needs that name"},
+		{"workload: {preStop: [sh, -c, 'kill $(cat /run/pid)']}", ""},
+		{
+			"{workload: {env: [{name: A, value: b}], preStop: [quit, $(A)]}, workers: [{name: mail}]}",
+			"spec.workload.preStop refers to $(A), which Kubernetes does not expand in a hook",
+		},
 		{"workload: {env: [{name: A, value: b}], healthCheck: {command: [ping, $(A)]}}", ""},
 		{
 			"{cache: {}, workload: {healthCheck: {command: [ping, $(REDIS_HOST)]}}}",

@@ -14,14 +14,19 @@ spec:
     ports:
       - name: http
         containerPort: 8080
+        servicePort: 80
     healthCheck:
       path: /healthz
       livenessPath: /livez
+      livenessSeconds: 360
+      startupSeconds: 1320
       port: 8080
     files:
       /etc/app/config.yaml: "debug: false"
     scratch: [{name: shm, path: /dev/shm, memory: true, size: 512Mi}]
-    mounts: [{path: /media, claim: media, subPath: eu, writable: true}]
+    mounts: [{path: /media, claim: media, subPath: eu, writable: true}, {path: /scripts, configMap: scripts, mode: "0755"}]
+    runAsGroup: 1000
+    fsGroup: 2899
     drainSeconds: 25
     apiToken: true
     readOnlyRootFilesystem: true
@@ -29,6 +34,8 @@ spec:
       - name: proxy
         image: ghcr.io/org/proxy:v1.0.0
         env: [{name: TOKEN, valueFrom: {secretKeyRef: {name: proxy, key: token}}}]
+        envFrom: [{secretRef: {name: proxy, optional: true}, prefix: PROXY_}]
+        runAsGroup: 101
         resources: {requests: {cpu: 50m}, limits: {memory: 64Mi}}
         healthCheck: {command: [proxy, ping]}
         readOnlyRootFilesystem: false

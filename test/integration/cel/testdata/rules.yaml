@@ -675,6 +675,39 @@
     - spec: {workload: {mounts: [{path: /a, secret: a, claim: a}]}}
 
 - base: application
+  says: a servicePort is also the containerPort or servicePort of another port
+  pass:
+    - spec: {workload: {ports: [{name: http, containerPort: 80, servicePort: 80}]}}
+    - spec: {workload: {ports: [{name: http, containerPort: 81, servicePort: 80}, {name: web, containerPort: 82}]}}
+  fail:
+    - spec: {workload: {ports: [{name: http, containerPort: 81, servicePort: 80}, {name: web, containerPort: 80}]}}
+    - spec: {workers: [{name: a, ports: [{name: a, containerPort: 1, servicePort: 3}, {name: b, containerPort: 2, servicePort: 3}]}]}
+
+- base: application
+  says: preStop replaces the sleep of drainSeconds
+  pass:
+    - spec: {workload: {preStop: [quit], drainSeconds: null}}
+    - spec: {workers: [{name: a, preStop: [quit]}]}
+  fail:
+    - spec: {workload: {preStop: [quit, s3cret]}}
+
+- base: application
+  says: an entry of envFrom must set exactly one of secretRef and configMapRef
+  pass:
+    - spec: {workload: {sidecars: [{name: a, image: a, envFrom: [{secretRef: {name: a}}, {configMapRef: {name: a}}]}]}}
+  fail:
+    - spec: {workload: {sidecars: [{name: a, image: a, envFrom: [{prefix: A_}]}]}}
+    - spec: {workload: {sidecars: [{name: a, image: a, envFrom: [{secretRef: {name: a}, configMapRef: {name: a}}]}]}}
+
+- base: application
+  says: mode applies only to the files of a Secret or ConfigMap
+  pass:
+    - spec: {workload: {mounts: [{path: /a, secret: a, mode: "0400"}, {path: /b, configMap: a, mode: "0755"}]}}
+  fail:
+    - spec: {workload: {mounts: [{path: /a, claim: a, mode: "0755"}]}}
+    - spec: {workload: {mounts: [{path: /a, secretProviderClass: a, mode: "0755"}]}}
+
+- base: application
   says: only a claim can be writable
   pass:
     - spec: {workload: {mounts: [{path: /a, claim: a, writable: true}]}}
