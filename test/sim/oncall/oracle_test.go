@@ -127,7 +127,7 @@ func (r *run) checkSource(source *v1alpha1.TerdutAlertSource) {
 			r.violate("1 an alert reaches another team"+r.ruleSuffix(), "source %s opens no incident of team %s", source.Name, team.Name)
 			return
 		}
-		r.checkPages(team)
+		r.checkPages(team, name)
 	}
 }
 
@@ -135,16 +135,18 @@ func (r *run) checkSource(source *v1alpha1.TerdutAlertSource) {
 // (invariant 4). Both are required even if another condition already reports a problem.
 func (r *run) checkCannotPageReported(team *v1alpha1.TerdutTeam) {
 	r.pages = nil
-	posted := 0
+	posted, escalates := 0, false
 	for _, source := range list[v1alpha1.TerdutAlertSource](r, sourceKind) {
 		secret := view[corev1.Secret](r, "Secret", source.WebhookSecret())
 		isMember := source.Spec.TeamRef.Name == team.Name && source.DeletionTimestamp == nil
 		if isMember && secret != nil && len(secret.Data[v1alpha1.KeyKey]) > 0 {
-			r.post(string(secret.Data[v1alpha1.InternalURLKey]), map[string]string{"alertname": "Announced " + source.Name})
+			title := "Announced " + source.Name
+			r.post(string(secret.Data[v1alpha1.InternalURLKey]), map[string]string{"alertname": title})
+			escalates = escalates || r.escalatesToUser(team, title)
 			posted++
 		}
 	}
-	if posted == 0 || len(r.pages) > 0 || team.DeletionTimestamp != nil {
+	if posted == 0 || len(r.pages) > 0 || escalates || team.DeletionTimestamp != nil {
 		return
 	}
 	c := conditionOf(team, v1alpha1.ConditionCannotPage)
@@ -168,19 +170,40 @@ func (r *run) ruleSuffix() string {
 
 // checkPages checks that the users who were paged for an alert match the team's escalation rule and its CannotPage
 // condition.
-func (r *run) checkPages(team *v1alpha1.TerdutTeam) {
+func (r *run) checkPages(team *v1alpha1.TerdutTeam, title string) {
 	paged := slices.Sorted(slices.Values(r.pages))
 	cannotPage := conditionOf(team, v1alpha1.ConditionCannotPage)
 	rule := r.ruleOf(team)
+	reachesSomebody := len(paged) > 0 || r.escalatesToUser(team, title)
 	switch {
-	case len(paged) > 0 && cannotPage.Status == metav1.ConditionTrue:
+	case reachesSomebody && cannotPage.Status == metav1.ConditionTrue:
 		r.violate("1 pages although it says that it cannot"+r.ruleSuffix(), "team %s pages %v: %s", team.Name, paged, cannotPage.Message)
 	case rule != nil && !slices.Equal(paged, firstLevelUsers(rule)):
 		r.violate("1 pages others than the rule names"+r.ruleSuffix(),
 			"team %s pages %v, and rule %s names %v", team.Name, paged, rule.Name, firstLevelUsers(rule))
-	case rule == nil && len(paged) == 0 && cannotPage.Status != metav1.ConditionTrue && cannotPage.Status != metav1.ConditionUnknown:
+	case rule == nil && !reachesSomebody && cannotPage.Status != metav1.ConditionTrue && cannotPage.Status != metav1.ConditionUnknown:
 		r.violate("1 pages nobody"+r.ruleSuffix(), "team %s has no rule that is applied, and does not say CannotPage", team.Name)
 	}
+}
+
+// escalatesToUser reports whether the team has an incident with the given title, and a later level of its policy on the
+// server names a user with an ntfy topic. The reference server pages only the first level.
+func (r *run) escalatesToUser(team *v1alpha1.TerdutTeam, title string) bool {
+	incident := r.incident(team, title)
+	if incident == nil {
+		return false
+	}
+	isReachable := func(target terdutapi.EscalationTarget) bool {
+		return target.UserID != nil && slices.ContainsFunc(r.server.Users(), func(user terdutapi.User) bool {
+			return user.ID == *target.UserID && user.NtfyTopic != ""
+		})
+	}
+	for i, level := range r.server.Escalation(*incident.TeamID).Levels {
+		if i > 0 && slices.ContainsFunc(level.Targets, isReachable) {
+			return true
+		}
+	}
+	return false
 }
 
 // ruleOf returns the escalation rule that must be in effect for a team. It returns nil if the team has no rule, or if
