@@ -4,7 +4,6 @@
 package escalation
 
 import (
-	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -62,13 +61,16 @@ func (*member) Grace() time.Duration { return 0 }
 
 // Sync replaces the team's escalation policy on the server if it differs from the rule's spec.
 func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
-	err := m.syncPolicy(ctx)
-	if err = cmp.Or(err, m.unknownUser); err != nil {
+	if err := m.syncPolicy(ctx); err != nil {
 		resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved,
 			"the team exists on the server")
 		return []metav1.Condition{resolved}, err
 	}
-	paging.WarnOfSilentLevels(ctx, m.w, m.rule, m.at.Server)
+	if m.unknownUser != nil {
+		paging.WarnOfSilentLevels(ctx, m.w, v1alpha1.ConditionReferencesResolved, m.rule, m.at.Server)
+		return nil, m.unknownUser
+	}
+	paging.WarnOfSilentLevels(ctx, m.w, v1alpha1.ConditionSynced, m.rule, m.at.Server)
 	return []metav1.Condition{
 		status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved,
 			"the team and all users exist on the server"),

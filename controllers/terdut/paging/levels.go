@@ -9,9 +9,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// WarnOfSilentLevels adds a warning to the Synced condition of an escalation rule for each level that pages nobody.
+// WarnOfSilentLevels adds a warning to a condition of an applied escalation rule for each level that pages nobody.
 // No level is silent if there is a fallback topic, which then receives its pages.
-func WarnOfSilentLevels(ctx context.Context, w *status.Writer, rule *v1alpha1.TerdutEscalationRule, at *terdut.Server) {
+func WarnOfSilentLevels(
+	ctx context.Context, w *status.Writer, condition string, rule *v1alpha1.TerdutEscalationRule, at *terdut.Server,
+) {
 	if notify := notifySettings(at.Object); rule.Spec.FallbackTopic != "" || (notify != nil && notify.FallbackTopic != "") {
 		return
 	}
@@ -23,7 +25,7 @@ func WarnOfSilentLevels(ctx context.Context, w *status.Writer, rule *v1alpha1.Te
 	if err != nil {
 		status.Log(ctx, err, "find out whether each level has anybody to page")
 	}
-	w.Warn(v1alpha1.ConditionSynced, v1alpha1.ReasonNobodyToPage, silent...)
+	w.Warn(condition, v1alpha1.ReasonNobodyToPage, silent...)
 }
 
 // silentLevels returns the warnings. They are hints, because topics and shifts cannot be corrected in a manifest.
@@ -37,6 +39,10 @@ func silentLevels(
 	var shift terdut.Shift
 	for i, level := range rule.Spec.Levels {
 		targets := recipientsOfLevels(level)
+		// The policy omits a level that has only unknown users.
+		if targets.areGone(users) {
+			continue
+		}
 		if targets.hasOnCall && !shift.IsKnown && targets.among(users, shift) != somebody {
 			shift = at.OnCall(ctx, fresh)
 		}

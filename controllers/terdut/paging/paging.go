@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -85,7 +86,8 @@ func conditionWithoutRule(f *facts) *metav1.Condition {
 	withUnknownUser := findUnknownUser(f.rules)
 	if withUnknownUser != nil {
 		cause = "has a TerdutEscalationRule with an unknown user"
-		advice = fmt.Sprintf("see TerdutEscalationRule %q: %s", withUnknownUser.Name, record.Ready(withUnknownUser).Message)
+		problem, _ := warning.Cut(record.Ready(withUnknownUser).Message)
+		advice = fmt.Sprintf("see TerdutEscalationRule %q: %s", withUnknownUser.Name, problem)
 	}
 	switch {
 	case f.policy == nil && (Current(f.team) != nil || f.ruleIsLeaving || slices.ContainsFunc(f.rules, wasApplied)):

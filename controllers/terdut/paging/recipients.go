@@ -163,7 +163,8 @@ func LacksNtfy(server *v1alpha1.TerdutServer) bool {
 	return notify != nil && notify.NtfyURL == ""
 }
 
-// areGone reports whether every target of an escalation policy is a user who no longer exists on the server.
+// areGone reports whether every target is a user who does not exist on the server.
 func (r recipients) areGone(users []terdutapi.User) bool {
-	return !r.hasOnCall && !slices.ContainsFunc(users, func(user terdutapi.User) bool { return slices.Contains(r.userIDs, user.ID) })
+	isTarget := func(user terdutapi.User) bool { return r.includes(&user, terdut.Shift{}) }
+	return !r.hasOnCall && !slices.ContainsFunc(users, isTarget)
 }
