@@ -108,9 +108,13 @@ func (r *run) create(args []string) {
 		}
 	}
 	must(r.user.Create(ctx, o))
+	r.ledger.recordPolicy(args[0], args[1:])
 }
 
-func (r *run) edit(args []string) { r.patch(args[0], "spec: {"+strings.Join(args[1:], ", ")+"}") }
+func (r *run) edit(args []string) {
+	r.ledger.recordPolicy(args[0], args[1:])
+	r.patch(args[0], "spec: {"+strings.Join(args[1:], ", ")+"}")
+}
 
 // rotate sets the annotation that requests a key rotation, either on an alert source or, for the operator's own key, on
 // the TerdutServer.

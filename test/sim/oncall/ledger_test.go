@@ -90,14 +90,30 @@ type ledger struct {
 	// reconciling is the UID of the resource that is being reconciled. It is saved in advance, because the reconcile
 	// may delete the resource.
 	reconciling types.UID
-	// saysDelete is true if that resource is a deleted TerdutTeam whose deletionPolicy is Delete.
+	// saysDelete is true if that resource is a deleted TerdutTeam whose deletionPolicy a user has set to Delete.
 	saysDelete bool
+	// writtenPolicies contains the deletionPolicy that a user last wrote into each resource. The spec cannot show this,
+	// because it may contain a default.
+	writtenPolicies map[types.UID]string
 	// kept contains the teams of deleted TerdutTeams, which their namespace may adopt again.
 	kept map[objectID]bool
 }
 
 func newLedger(r *run) *ledger {
-	return &ledger{run: r, permissions: map[permission]bool{}, readAt: map[world.ID]int64{}, kept: map[objectID]bool{}}
+	return &ledger{
+		run: r, permissions: map[permission]bool{}, readAt: map[world.ID]int64{}, kept: map[objectID]bool{},
+		writtenPolicies: map[types.UID]string{},
+	}
+}
+
+// recordPolicy remembers the deletionPolicy among the spec fields that a user writes into a resource.
+func (l *ledger) recordPolicy(object string, fields []string) {
+	o := l.run.world.Object(idOf(object))
+	for _, field := range fields {
+		if policy, isPolicy := strings.CutPrefix(field, "deletionPolicy: "); isPolicy && o != nil {
+			l.writtenPolicies[o.GetUID()] = policy
+		}
+	}
 }
 
 // recordAdoptions grants a resource permission to modify the objects that its spec tells it to adopt. It is called
@@ -109,7 +125,7 @@ func (l *ledger) recordAdoptions(id world.ID) {
 	}
 	l.reconciling = resource.GetUID()
 	isDeletedTeam := id.Kind == teamKind && resource.GetDeletionTimestamp() != nil
-	l.saysDelete = isDeletedTeam && view[v1alpha1.TerdutTeam](l.run, id.Kind, id.Name).Spec.DeletionPolicy == v1alpha1.DeletionDelete
+	l.saysDelete = isDeletedTeam && l.writtenPolicies[resource.GetUID()] == string(v1alpha1.DeletionDelete)
 	if l.readAt[id] == l.run.changes || id.Kind == serverKind {
 		return
 	}

@@ -8,7 +8,8 @@
 //  1. One resync after the last fault, an alert that is posted to a published webhook URL pages the users in the team's
 //     escalation rule, and a missed heartbeat opens an incident. Otherwise, a condition on the team or on the affected
 //     resource explains why not.
-//  2. The operator changes or deletes only objects that it created or was told to adopt.
+//  2. The operator changes or deletes only objects that it created or was told to adopt. It deletes a team only if a
+//     user wrote the deletionPolicy Delete.
 //  3. After a restore, the operator recreates the webhook of each source, and the first user of a new server, without
 //     manual help. After the server was temporarily connected to an empty database (a detour), each TerdutTeam uses its
 //     original team again, and each source its original key.
