@@ -103,3 +103,12 @@ func TestKeysStayWithTheHostThatIssuedThem(t *testing.T) {
 		g.Expect(w.secret().Data).To(Equal(issued))
 	})
 }
+
+func TestFirstKeyFromAnAdministratorHasAnEvent(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t, refserver.Options{})
+		w.spec.Spec.Bootstrap = &v1alpha1.ServerBootstrap{AdminKeySecretRef: w.give("admin", w.givenKey())}
+		NewWithT(t).Expect(w.settleEvents()).
+			To(ConsistOf(HavePrefix("Normal Bootstrapped obtained an API key through spec.bootstrap.adminKeySecretRef")))
+	})
+}
