@@ -104,4 +104,7 @@ func TestFirstPromotionNeedsANamespace(t *testing.T) {
 
 	f.base = Folder{ManifestFile: "spec: {workload: {image: 'registry.example.com/shop:1'}}"}
 	f.Expect(f.propose()).To(HaveField("Folder", HaveKeyWithValue(ManifestFile, Not(ContainSubstring("namespace")))))
+	f.class.Spec.Git.Namespace = "app-__APP__"
+	f.Expect(f.propose()).To(HaveField("Folder", HaveKeyWithValue(ManifestFile, Not(ContainSubstring("namespace")))),
+		"a service that is already in production does not move")
 }
