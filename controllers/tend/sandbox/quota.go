@@ -142,9 +142,23 @@ func (s Sandbox) ExtraQuota() *corev1ac.ResourceQuotaApplyConfiguration {
 	}
 	hard := corev1.ResourceList{}
 	for name, limit := range s.Class.Spec.ExtraCaps {
-		hard[corev1.ResourceName(name)] = resource.MustParse(string(limit))
+		enforced, quantity := enforcedName(name), resource.MustParse(string(limit))
+		if other, isSet := hard[enforced]; !isSet || quantity.Cmp(other) < 0 {
+			hard[enforced] = quantity
+		}
 	}
 	return corev1ac.ResourceQuota(ExtraQuotaName, s.Name()).WithLabels(s.Labels()).WithSpec(corev1ac.ResourceQuotaSpec().WithHard(hard))
+}
+
+// enforcedName returns the name under which a ResourceQuota enforces a limit. Kubernetes accepts an extended resource,
+// such as nvidia.com/gpu, with any prefix or none, but counts it only with the prefix "requests.".
+func enforcedName(name string) corev1.ResourceName {
+	domain, _, isQualified := strings.Cut(name, "/")
+	isBuiltIn := domain == "count" || strings.HasSuffix(domain, "k8s.io") || strings.HasSuffix(domain, "kubernetes.io")
+	if !isQualified || isBuiltIn || strings.HasPrefix(name, corev1.DefaultResourceRequestsPrefix) {
+		return corev1.ResourceName(name)
+	}
+	return corev1.ResourceName(corev1.DefaultResourceRequestsPrefix + strings.TrimPrefix(name, "limits."))
 }
 
 // PriorityQuota returns a ResourceQuota that rejects pods with any PriorityClass other than the allowed ones.
