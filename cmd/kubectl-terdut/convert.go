@@ -52,7 +52,8 @@ func (p *plugin) convert() *cobra.Command {
 				return err
 			}
 			if len(result.Conversions) == 0 {
-				return errors.New(strings.Join(append(result.Skipped, "the manifest contains no Deployment to convert"), " "))
+				p.printConversions(result)
+				return errors.New("the manifest contains no Deployment, CronJob or StatefulSet to convert. Check kind and apiVersion")
 			}
 			return p.print(result, result.LosesFunction(), func() { p.printConversions(result) })
 		},

@@ -40,12 +40,17 @@ var tuning = sets.New(
 	"trafficDistribution", "tty", "os", "suspend", "priorityClassName",
 )
 
-// fieldsOf returns the JSON fields of a struct, except for those that are empty or have their default value.
-func fieldsOf(object any) map[string]json.RawMessage {
+func jsonFields(object any) map[string]json.RawMessage {
 	// The objects were decoded from JSON, so neither step can fail.
 	raw, _ := json.Marshal(object)
 	fields := map[string]json.RawMessage{}
 	_ = json.Unmarshal(raw, &fields)
+	return fields
+}
+
+// fieldsOf returns the JSON fields of a struct, except for those that are empty or have their default value.
+func fieldsOf(object any) map[string]json.RawMessage {
+	fields := jsonFields(object)
 	maps.DeleteFunc(fields, func(name string, value json.RawMessage) bool {
 		return slices.Contains([]string{"null", "{}", "[]", `""`, kubernetesDefaults[name]}, string(value))
 	})

@@ -33,6 +33,11 @@ type Mount struct {
 // HasKeys reports whether the source is a Secret or ConfigMap.
 func (m *Mount) HasKeys() bool { return m.Secret != "" || m.ConfigMap != "" }
 
+// kind returns the name of the field that describes the volume's source, such as hostPath.
+func (m *Mount) kind() string {
+	return cmp.Or(strings.Join(keysOf(jsonFields(m.VolumeSource), nil), " and "), "undefined")
+}
+
 // Mounts returns the mounts of a container. A volume that selects items results in one mount for each of its files.
 func (w *Workload) Mounts(c *corev1.Container) (all []Mount) {
 	volumes := w.Template.Spec.Volumes
@@ -115,7 +120,7 @@ func (c *comparer) mounts(p pair) {
 		}
 		delete(added, at)
 		if !found || !c.hasSameSource(&was, &is) {
-			c.Lose("Container %s loses the volume %s at %s.", name, was.options.Name, cmp.Or(was.Directory, at))
+			c.Lose("Container %s loses the %s volume %s at %s.", name, was.kind(), was.options.Name, cmp.Or(was.Directory, at))
 			continue
 		}
 		c.mountSettings(name, &was, &is)

@@ -85,6 +85,7 @@ func TestConversions(t *testing.T) {
 		nginx           = `{apiVersion: v1, kind: ConfigMap, metadata: {name: nginx}, data: {site.conf: "server {}\n"}}`
 	)
 	fromHelm := strings.Replace(deployment(""), "app: shop", "app: shop, app.kubernetes.io/instance: prod, helm.sh/chart: shop-1", 1)
+	withOtherName := strings.Replace(deployment(""), "name: http", "name: web", 1)
 	withProxy := func(settings, pod string) string {
 		return workload("Deployment", "shop", `}, {name: proxy, image: 'nginx:1', `+settings, pod, "")
 	}
@@ -198,9 +199,10 @@ func TestConversions(t *testing.T) {
 			input: []string{deployment(""), service, ingress("", "/", "tls: [{secretName: wildcard}]")}, lacks: "route", step: "no ClusterIssuer",
 		},
 		"a kept Ingress that names a renamed port": {
-			input: []string{strings.Replace(deployment(""), "name: http", "name: web", 1), service, ingress("", "/a.*", "")},
-			step:  "port http by its number in Ingress public",
+			input: []string{withOtherName, strings.Replace(service, "8080", "web", 1), ingress("", "/a.*", "")},
+			has:   "{name: web, containerPort: 8080", step: "port http by its number in Ingress public",
 		},
+		"a port name that only the pod has": {input: []string{withOtherName, service}, has: "{name: http, containerPort: 8080"},
 		"an HTTPRoute with a filter": {
 			input: []string{deployment(""), service, httpRoute("filters: [{type: ExtensionRef, extensionRef: {group: traefik.io, kind: Middleware, name: login}}]")},
 			has:   "filters: [{group: traefik.io, kind: Middleware, name: login}]\n    gateway: {name: edge, namespace: infra}\n    listener: https",

@@ -52,11 +52,17 @@ func (d *draft) ports() {
 
 // usedPorts returns the container ports that a Service targets or a PodMonitor scrapes.
 func (d *draft) usedPorts() (all []steward.Port) {
-	add := func(number int32, fallbackName string) *steward.Port {
+	byName := d.namedPorts()
+	add := func(number int32, nameInService string) *steward.Port {
 		if i := slices.IndexFunc(all, func(p steward.Port) bool { return p.ContainerPort == number }); i >= 0 {
 			return &all[i]
 		}
-		names := []string{declaredName(d.original, number), fallbackName, "http", fmt.Sprint("port-", number)}
+		// A port has one name in both the pod and the Service. The pod's name wins only if something refers to it.
+		declared := declaredName(d.original, number)
+		names := []string{nameInService, declared, "http", fmt.Sprint("port-", number)}
+		if slices.Contains(byName, declared) {
+			names[0] = declared
+		}
 		i := slices.IndexFunc(names, func(name string) bool {
 			other := d.original.PortNumber(intstr.FromString(name))
 			return len(validation.IsValidPortName(name)) == 0 && !spec.HasPort(all, name) && (other == 0 || other == number)
@@ -74,17 +80,33 @@ func (d *draft) usedPorts() (all []steward.Port) {
 			}
 		}
 	}
-	for _, match := range d.selectedBy(d.original.Template.Labels) {
-		endpoints, _, _ := unstructured.NestedFieldNoCopy(match.object.Object, "spec", "podMetricsEndpoints")
-		walk("", endpoints, func(_ string, endpoint map[string]any) {
-			name, _ := endpoint["port"].(string)
-			if number := d.original.PortNumber(intstr.FromString(name)); number != 0 && name != "" {
-				add(number, "")
-			}
-		})
+	for _, name := range byName {
+		if number := d.original.PortNumber(intstr.FromString(name)); number != 0 {
+			add(number, "")
+		}
 	}
 	d.addServicePorts(all)
 	return all
+}
+
+// namedPorts returns the names of the TCP ports to which a Service or a PodMonitor refers by name.
+func (d *draft) namedPorts() (names []string) {
+	for _, svc := range d.services {
+		for _, p := range svc.Spec.Ports {
+			if compare.IsTCP(p) {
+				names = append(names, p.TargetPort.StrVal)
+			}
+		}
+	}
+	for _, match := range d.selectedBy(d.original.Template.Labels) {
+		endpoints, _, _ := unstructured.NestedFieldNoCopy(match.object.Object, "spec", "podMetricsEndpoints")
+		walk("", endpoints, func(_ string, endpoint map[string]any) {
+			port, _ := endpoint["port"].(string)
+			target, _ := endpoint["targetPort"].(string)
+			names = append(names, port, target)
+		})
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
 }
 
 // addServicePorts keeps the numbers under which the replaced Service offers the ports.
