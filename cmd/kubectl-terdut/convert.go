@@ -30,7 +30,8 @@ func (p *plugin) convert() *cobra.Command {
 			"result differs from the original. It changes nothing in the cluster.\n" +
 			"The exit code is 2 if a function is lost. The Applications are still printed.",
 		Example: `  # Convert a chart with its production values
-  helm template shop ./chart -f production.yaml | kubectl terdut convert -f - --team payments --owner payments@example.com >shop.yaml
+  helm template shop ./chart -f production.yaml |
+    kubectl terdut convert -f - --team payments --owner payments@example.com >shop.yaml
 
   # Convert a live Deployment, for its adoption
   kubectl terdut convert shop -n payments --team payments --owner payments@example.com >shop.yaml`,
@@ -53,7 +54,7 @@ func (p *plugin) convert() *cobra.Command {
 			}
 			if len(result.Conversions) == 0 {
 				p.printConversions(result)
-				return errors.New("the manifest contains no Deployment, CronJob or StatefulSet to convert. Check kind and apiVersion")
+				return errors.New("the manifest contains no Deployment to convert. Check kind and apiVersion")
 			}
 			return p.print(result, result.LosesFunction(), func() { p.printConversions(result) })
 		},
@@ -119,7 +120,8 @@ func (p *plugin) printConversions(result *convert.Result) {
 		paragraphs = append(paragraphs, strings.Join(result.Skipped, "\n"))
 	}
 	if len(result.Kept) > 0 {
-		paragraphs = append(paragraphs, "No Application replaces these objects, so keep deploying them: "+strings.Join(result.Kept, ", ")+".")
+		kept := strings.Join(result.Kept, ", ")
+		paragraphs = append(paragraphs, "No Application replaces these objects, so keep deploying them: "+kept+".")
 	}
 	p.complain("%s", strings.Join(paragraphs, "\n\n"))
 }

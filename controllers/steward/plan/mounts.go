@@ -4,7 +4,9 @@ import (
 	"context"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -59,7 +61,7 @@ func (p *previewer) claimWarnings(ctx context.Context, o *outcome) (warnings []w
 			warning.Hint("the operator does not back up the mounted %s", claim),
 			o.accessWarning(claim, p.accessModes(ctx, claim), isWritable))
 		switch group := o.app.Spec.Workload.FSGroup; {
-		case isWritable && group != 0:
+		case isWritable && group != 0 && !o.adoptsGroup(group):
 			warnings = append(warnings, warning.Data("spec.workload.fsGroup can change the group of the existing files on "+
 				"the writable %s to %d, which also affects other pods that use the claim", claim, group))
 		case isWritable && o.app.Spec.Volume != nil:
@@ -69,6 +71,17 @@ func (p *previewer) claimWarnings(ctx context.Context, o *outcome) (warnings []w
 		}
 	}
 	return warnings
+}
+
+// adoptsGroup reports whether the Deployment that the Application adopts already has the given fsGroup.
+func (o *outcome) adoptsGroup(group int64) bool {
+	ref := spec.WorkloadOf(o.app).Ref
+	old, isDeployment := o.snap.Objects[ref].(*appsv1.Deployment)
+	if !isDeployment || !o.snap.Foreign.Has(ref) {
+		return false
+	}
+	security := old.Spec.Template.Spec.SecurityContext
+	return security != nil && ptr.Equal(security.FSGroup, &group)
 }
 
 // accessWarning returns a hint if the access modes of a claim may keep some of the Application's pods from starting.

@@ -24,7 +24,9 @@ spec:
     spec:
       serviceAccountName: default
       securityContext: {fsGroup: 2899}
-      volumes: [{name: scripts, secret: {secretName: scripts, defaultMode: 493}}]
+      volumes:
+        - {name: scripts, secret: {secretName: scripts, defaultMode: 493}}
+        - {name: files, persistentVolumeClaim: {claimName: files}}
       containers:
         - name: web
           image: example.com/shop:1
@@ -33,7 +35,7 @@ spec:
           ports: [{name: http, containerPort: 8080}]
           readinessProbe: {httpGet: {path: /ready, port: http}}
           livenessProbe: {httpGet: {path: /live, port: http}, failureThreshold: 36}
-          volumeMounts: [{name: scripts, mountPath: /scripts}]
+          volumeMounts: [{name: scripts, mountPath: /scripts}, {name: files, mountPath: /files}]
 ---
 apiVersion: v1
 kind: Service

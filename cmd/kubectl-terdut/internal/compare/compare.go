@@ -1,10 +1,10 @@
 // Package compare describes how the workload that the operator renders for an Application differs from a workload that
 // the Application replaces. The convert command checks its own result with it, and the plan command checks an adoption.
 //
-// Start reading at [WithRendered] and [Comparison.AddTo]. The comparison must never overlook a field. Code that understands a field removes
-// it from a copy of the workload, and every field that remains is compared as JSON. A difference that has no explanation
-// in this package therefore counts as a lost function. Notes must not quote variables, commands, annotations or files,
-// because they can contain secrets.
+// Start reading at [WithRendered] and [Comparison.AddTo]. The comparison must never overlook a field. Each step lists the
+// fields that it understands, and compares all others as JSON. A difference that has no explanation in this package
+// therefore counts as a lost function. Notes must not quote variables, commands, annotations or files, because they can
+// contain secrets.
 package compare
 
 import (

@@ -128,7 +128,8 @@ func (c *comparer) environment(p pair) {
 		sources = sources[1:]
 	}
 	for _, source := range p.before.EnvFrom {
-		if !slices.ContainsFunc(sources, func(other corev1.EnvFromSource) bool { return sourceName(other) == sourceName(source) }) {
+		isSame := func(other corev1.EnvFromSource) bool { return sourceName(other) == sourceName(source) }
+		if !slices.ContainsFunc(sources, isSame) {
 			c.Lose("Container %s loses the variables of %s.", name, sourceName(source))
 		}
 	}
@@ -182,7 +183,8 @@ func PreStop(c *corev1.Container) (hook *corev1.LifecycleHandler, sleepSeconds i
 	if hook.Sleep != nil {
 		return nil, hook.Sleep.Seconds
 	}
-	if match := sleepCommand.FindStringSubmatch(strings.Join(ptr.Deref(hook.Exec, corev1.ExecAction{}).Command, " ")); match != nil {
+	command := strings.Join(ptr.Deref(hook.Exec, corev1.ExecAction{}).Command, " ")
+	if match := sleepCommand.FindStringSubmatch(command); match != nil {
 		// The pattern admits only digits. An overflow results in the largest value.
 		seconds, _ := strconv.ParseInt(match[1], 10, 32)
 		return nil, seconds

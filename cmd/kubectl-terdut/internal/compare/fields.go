@@ -92,7 +92,9 @@ func (c *comparer) unknownFields() {
 }
 
 func isPodField(name string) bool {
-	for _, of := range []any{corev1.PodSpec{}, corev1.PodSecurityContext{}, corev1.Container{}, corev1.SecurityContext{}, corev1.Probe{}} {
+	for _, of := range []any{
+		corev1.PodSpec{}, corev1.PodSecurityContext{}, corev1.Container{}, corev1.SecurityContext{}, corev1.Probe{},
+	} {
 		for field := range reflect.TypeOf(of).Fields() {
 			if tag, _, _ := strings.Cut(field.Tag.Get("json"), ","); tag == name {
 				return true

@@ -42,7 +42,9 @@ func (m *Mount) kind() string {
 func (w *Workload) Mounts(c *corev1.Container) (all []Mount) {
 	volumes := w.Template.Spec.Volumes
 	for _, written := range c.VolumeMounts {
-		m := Mount{Path: path.Join("/", written.MountPath), SubPath: written.SubPath, IsReadOnly: written.ReadOnly, options: written}
+		m := Mount{
+			Path: path.Join("/", written.MountPath), SubPath: written.SubPath, IsReadOnly: written.ReadOnly, options: written,
+		}
 		if i := slices.IndexFunc(volumes, func(v corev1.Volume) bool { return v.Name == written.Name }); i >= 0 {
 			m.Volume = volumes[i]
 		}
@@ -59,7 +61,7 @@ func (w *Workload) Mounts(c *corev1.Container) (all []Mount) {
 			m.EmptyDir = &corev1.EmptyDirVolumeSource{}
 			all = append(all, m)
 		default:
-			m.IsReadOnly = m.IsReadOnly || ptr.Deref(m.PersistentVolumeClaim, corev1.PersistentVolumeClaimVolumeSource{}).ReadOnly
+			m.IsReadOnly = m.IsReadOnly || (m.PersistentVolumeClaim != nil && m.PersistentVolumeClaim.ReadOnly)
 			all = append(all, m)
 		}
 	}
@@ -138,10 +140,12 @@ func (c *comparer) hasSameSource(was, is *Mount) bool {
 	case was.EmptyDir != nil:
 		return is.EmptyDir != nil
 	case was.PersistentVolumeClaim != nil:
-		isSameClaim := is.PersistentVolumeClaim != nil && is.PersistentVolumeClaim.ClaimName == was.PersistentVolumeClaim.ClaimName
+		claim := is.PersistentVolumeClaim
+		isSameClaim := claim != nil && claim.ClaimName == was.PersistentVolumeClaim.ClaimName
 		return isSameClaim && path.Join("/", was.SubPath) == path.Join("/", is.SubPath)
 	case was.CSI != nil && is.CSI != nil:
-		return was.CSI.NodePublishSecretRef == nil && maps.Equal(was.CSI.VolumeAttributes, is.CSI.VolumeAttributes) && was.SubPath == ""
+		isPlain := was.CSI.NodePublishSecretRef == nil && was.SubPath == ""
+		return isPlain && maps.Equal(was.CSI.VolumeAttributes, is.CSI.VolumeAttributes)
 	case !was.HasKeys():
 		return false
 	}
@@ -180,7 +184,8 @@ func (c *comparer) mountSettings(container string, was, is *Mount) {
 	if ptr.Deref(was.options.MountPropagation, "") == corev1.MountPropagationNone {
 		was.options.MountPropagation = nil
 	}
-	c.remainder("Container "+container+": volumeMounts["+at+"].", was.options, is.options, "name", "mountPath", "subPath", "readOnly")
+	c.remainder("Container "+container+": volumeMounts["+at+"].", was.options, is.options,
+		"name", "mountPath", "subPath", "readOnly")
 }
 
 // scratchSettings compares a temporary directory, and checks that the mounts that shared its files still do.

@@ -67,7 +67,8 @@ func (c *comparer) pod() {
 func (c *comparer) identity() {
 	was, is := c.Before.AccountName(), c.After.AccountName()
 	if was != is && was != "default" {
-		c.Require("Give ServiceAccount %s the role bindings and the cloud identity of %s, which the pods no longer use.", is, was)
+		c.Require("Give ServiceAccount %s the role bindings and the cloud identity of %s, which the pods no longer use.",
+			is, was)
 	}
 	const noToken = "The pods no longer have a token for the Kubernetes API. If they need one, set apiToken."
 	switch had, has := c.Before.HasToken(), c.After.HasToken(); {

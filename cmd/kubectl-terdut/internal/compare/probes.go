@@ -107,7 +107,8 @@ func (c *comparer) readiness() {
 }
 
 func (p *Probe) timing() string {
-	text := fmt.Sprintf("every %ds with a timeout of %ds and %d attempts", p.PeriodSeconds, p.TimeoutSeconds, p.FailureThreshold)
+	text := fmt.Sprintf("every %ds with a timeout of %ds and %d attempts",
+		p.PeriodSeconds, p.TimeoutSeconds, p.FailureThreshold)
 	if p.InitialDelaySeconds > 0 {
 		text += fmt.Sprintf(" after a delay of %ds", p.InitialDelaySeconds)
 	}
@@ -145,7 +146,8 @@ func (c *comparer) restarts(p pair) {
 }
 
 func (c *comparer) livenessTiming(container string, was, is *Probe) {
-	const text = "Container %s is restarted after its liveness check has failed for %ds with a timeout of %ds, instead of %ds and %ds."
+	const text = "Container %s is restarted after its liveness check has failed for %ds with a timeout of %ds, " +
+		"instead of %ds and %ds."
 	args := []any{container, is.Window(), is.TimeoutSeconds, was.Window(), was.TimeoutSeconds}
 	if is.Window() < was.Window() || is.TimeoutSeconds < was.TimeoutSeconds {
 		c.Lose(text, args...)

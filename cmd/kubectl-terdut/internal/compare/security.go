@@ -36,13 +36,15 @@ func (w *Workload) Security(c *corev1.Container) corev1.SecurityContext {
 
 // DropsAll reports whether a result of [Workload.Security] drops all capabilities.
 func DropsAll(s corev1.SecurityContext) bool {
-	return slices.ContainsFunc(s.Capabilities.Drop, func(c corev1.Capability) bool { return strings.EqualFold(string(c), "ALL") })
+	isAll := func(c corev1.Capability) bool { return strings.EqualFold(string(c), "ALL") }
+	return slices.ContainsFunc(s.Capabilities.Drop, isAll)
 }
 
 // podSecurity compares the security settings that containers cannot override.
 func (c *comparer) podSecurity() {
 	before, after := c.Before.PodSecurity(), c.After.PodSecurity()
-	hasClaim := slices.ContainsFunc(c.Before.Template.Spec.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil })
+	isClaim := func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil }
+	hasClaim := slices.ContainsFunc(c.Before.Template.Spec.Volumes, isClaim)
 	isEager := ptr.Deref(before.FSGroupChangePolicy, corev1.FSGroupChangeAlways) == corev1.FSGroupChangeAlways
 	if hasClaim && isEager && before.FSGroup != nil && after.FSGroup != nil {
 		c.Change("The group of a claim's files is corrected only if its top directory has the wrong group.")

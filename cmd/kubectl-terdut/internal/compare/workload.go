@@ -88,7 +88,8 @@ func (w *Workload) addClaims() {
 		name := w.StatefulSet.VolumeClaimTemplates[i].Name
 		claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: fmt.Sprintf("%s-%s-%d", name, w.Name, first)}
 		pod.Volumes = slices.DeleteFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == name })
-		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}})
+		source := corev1.VolumeSource{PersistentVolumeClaim: claim}
+		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: source})
 	}
 }
 
@@ -114,7 +115,8 @@ func (w *Workload) Containers() (all []*corev1.Container) {
 
 // IsInit reports whether a container is listed in initContainers.
 func (w *Workload) IsInit(c *corev1.Container) bool {
-	return slices.ContainsFunc(w.Template.Spec.InitContainers, func(other corev1.Container) bool { return other.Name == c.Name })
+	isSame := func(other corev1.Container) bool { return other.Name == c.Name }
+	return slices.ContainsFunc(w.Template.Spec.InitContainers, isSame)
 }
 
 // RunsOnce reports whether a container is an init container that must finish before the next container starts.

@@ -28,7 +28,8 @@ func BenchmarkConvert(b *testing.B) {
 				}
 			}
 			for b.Loop() {
-				result, err := convert.All(b.Context(), objects, convert.Options{Team: "a", Owner: "b", Namespace: "default"}, func(int) {})
+				result, err := convert.All(b.Context(), objects, convert.Options{Team: "a", Owner: "b",
+					Namespace: "default"}, func(int) {})
 				if err != nil || result.LosesFunction() {
 					b.Fatal(err, result.Conversions[0].Lost)
 				}

@@ -69,7 +69,8 @@ func (d *draft) sidecars() {
 		if group := ptr.Deref(security.RunAsGroup, 0); group != d.load.RunAsGroup {
 			s.RunAsGroup = group
 		}
-		if isReadOnly := ptr.Deref(security.ReadOnlyRootFilesystem, false); isReadOnly != (d.load.ReadOnlyRootFilesystem != nil) {
+		isReadOnly := ptr.Deref(security.ReadOnlyRootFilesystem, false)
+		if isReadOnly != (d.load.ReadOnlyRootFilesystem != nil) {
 			s.ReadOnlyRootFilesystem = &isReadOnly
 		}
 		// A sidecar's check delays the main container. That is safe only if the check already did so, because the check of

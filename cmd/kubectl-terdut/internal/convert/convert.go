@@ -59,7 +59,9 @@ func (r *Result) LosesFunction() bool {
 }
 
 // All converts the workloads among the objects, in their order. It calls progress after each one, concurrently.
-func All(ctx context.Context, objects []*unstructured.Unstructured, options Options, progress func(total int)) (*Result, error) {
+func All(
+	ctx context.Context, objects []*unstructured.Unstructured, options Options, progress func(total int),
+) (*Result, error) {
 	in, err := newIndex(objects, options.Namespace)
 	if err != nil {
 		return nil, err

@@ -2,12 +2,12 @@ package convert
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -63,6 +63,7 @@ func newDraft(s *source, main string, options Options) (*draft, error) {
 		original.Account = &corev1.ServiceAccount{}
 		_, err = compare.Decode(account, original.Account)
 	}
+	original.IsAutoscaled = slices.ContainsFunc(s.referrers(original.Kind, original.Name), isAutoscaler)
 	if svc := s.replaced(); svc != nil {
 		d.replace(svc.object)
 		err = cmp.Or(err, original.SetService(svc.object))
@@ -75,10 +76,10 @@ func (d *draft) replace(o *unstructured.Unstructured) { d.With = append(d.With, 
 
 // translate fills in the Application.
 func (d *draft) translate() error {
+	d.handOver()
 	if err := d.scaling(); err != nil {
 		return err
 	}
-	d.handOver()
 	d.renameConfigMaps()
 	d.renameContainers()
 	d.pod()
@@ -98,20 +99,16 @@ func (d *draft) translate() error {
 	return nil
 }
 
-// handOver notes what must happen to a workload that the operator does not adopt.
+// handOver notes what must happen to a workload that the operator does not adopt. It is the first step.
 func (d *draft) handOver() {
 	w := d.original
-	if set := w.StatefulSet; set != nil {
-		policy := set.PersistentVolumeClaimRetentionPolicy
-		if policy != nil && (policy.WhenDeleted == "Delete" || policy.WhenScaled == "Delete") {
-			d.Steps = slices.Insert(d.Steps, 0, fmt.Sprintf("Remove persistentVolumeClaimRetentionPolicy from %s, and then "+
-				"stop it. With that policy, stopping or deleting it deletes its claims.", d.Workload))
-			return
-		}
-	}
+	policy := ptr.Deref(w.StatefulSet, appsv1.StatefulSetSpec{}).PersistentVolumeClaimRetentionPolicy
 	switch {
+	case policy != nil && (policy.WhenDeleted == "Delete" || policy.WhenScaled == "Delete"):
+		d.Require("Remove persistentVolumeClaimRetentionPolicy from %s, and then stop it. With that policy, stopping "+
+			"or deleting it deletes its claims.", d.Workload)
 	case w.Deployment == nil, w.Name != d.name && w.StopsFirst():
-		d.Steps = slices.Insert(d.Steps, 0, fmt.Sprintf("Stop %s, because the operator does not adopt it, and both would run.", d.Workload))
+		d.Require("Stop %s, because the operator does not adopt it, and both would run.", d.Workload)
 	case w.Name != d.name:
 		d.Require("%s is not adopted, because the Application is named %s. Delete it once the new pods are ready.",
 			d.Workload, d.name)
@@ -147,8 +144,9 @@ func (d *draft) renameContainers() {
 	}
 	d.original.Template.Annotations = annotations
 	for _, e := range d.main.Env {
-		if e.ValueFrom != nil && e.ValueFrom.ResourceFieldRef != nil && e.ValueFrom.ResourceFieldRef.ContainerName == d.main.Name {
-			e.ValueFrom.ResourceFieldRef.ContainerName = ""
+		field := ptr.Deref(e.ValueFrom, corev1.EnvVarSource{}).ResourceFieldRef
+		if field != nil && field.ContainerName == d.main.Name {
+			field.ContainerName = ""
 		}
 	}
 }
@@ -187,7 +185,8 @@ func (d *draft) account() {
 		return
 	}
 	d.With = append(d.With, "ServiceAccount "+d.name)
-	d.Require("Annotate ServiceAccount %s with %s=true, so that the Application takes it over.", d.name, steward.AnnotationAdopt)
+	d.Require("Annotate ServiceAccount %s with %s=true, so that the Application takes it over.",
+		d.name, steward.AnnotationAdopt)
 }
 
 // usedMetadata returns the pod's labels or annotations without those of deployment tools, unless a variable reads them.
@@ -228,10 +227,9 @@ func (d *draft) rollout() {
 	if d.original.StopsFirst() {
 		d.load.Strategy = "Recreate"
 	}
-	if deployment := d.original.Deployment; deployment != nil {
-		if seconds := ptr.Deref(deployment.ProgressDeadlineSeconds, compare.DefaultProgressSeconds); seconds != compare.DefaultProgressSeconds {
-			d.spec.Rollout = &steward.Rollout{Timeout: timeout(int64(seconds))}
-		}
+	seconds := ptr.Deref(d.original.Deployment, appsv1.DeploymentSpec{}).ProgressDeadlineSeconds
+	if seconds != nil && *seconds != compare.DefaultProgressSeconds {
+		d.spec.Rollout = &steward.Rollout{Timeout: timeout(int64(*seconds))}
 	}
 }
 

@@ -42,14 +42,16 @@ func (d *draft) healthCheck(c *corev1.Container, defaultPort int32, candidates .
 	}
 	base := d.original.Probe(candidates[i])
 	check := checkOf(base)
-	check.PeriodSeconds, check.TimeoutSeconds, check.FailureThreshold = base.PeriodSeconds, base.TimeoutSeconds, base.FailureThreshold
+	if candidates[i] == c.StartupProbe {
+		// The threshold of a startup probe measures the start, and would keep a failing pod ready for as long.
+		base.FailureThreshold = defaultFailures
+	}
+	check.PeriodSeconds = base.PeriodSeconds
+	check.TimeoutSeconds = base.TimeoutSeconds
+	check.FailureThreshold = base.FailureThreshold
 	// The delay of another probe only protects a slow start, which startupSeconds does without holding back requests.
 	if candidates[i] != c.LivenessProbe && candidates[i] != c.StartupProbe {
 		check.InitialDelaySeconds = base.InitialDelaySeconds
-	}
-	if candidates[i] == c.StartupProbe {
-		// The threshold of a startup probe measures the start, and would keep a failing pod ready for as long.
-		check.FailureThreshold, base.FailureThreshold = defaultFailures, defaultFailures
 	}
 	hasLiveness := addLiveness(check, base, d.original.Probe(c.LivenessProbe))
 	allowed := d.original.StartSeconds(c) - check.InitialDelaySeconds

@@ -78,13 +78,13 @@ func (in *index) add(o *unstructured.Unstructured) error {
 			return err
 		}
 		if w.StatefulSet != nil && w.Replicas() > 1 {
-			in.skipped = append(in.skipped, fmt.Sprintf("Skipped %s, because each of its pods has its own name and claims.", nameOf(o)))
+			in.skip(o, "each of its pods has its own name and claims")
 			return nil
 		}
 		in.sources = append(in.sources, &source{Unstructured: o, workload: w, in: in})
 		return nil
 	case otherWorkloads.Has(o.GetKind()), kind == "Service.serving.knative.dev":
-		in.skipped = append(in.skipped, fmt.Sprintf("Skipped %s, because an Application cannot replace this kind.", nameOf(o)))
+		in.skip(o, "an Application cannot replace this kind")
 	default:
 		in.objects = append(in.objects, o)
 	}
@@ -98,6 +98,10 @@ func (in *index) add(o *unstructured.Unstructured) error {
 		walk(top, o.Object[top], func(field string, value map[string]any) { in.addField(o, field, value) })
 	}
 	return nil
+}
+
+func (in *index) skip(o *unstructured.Unstructured, reason string) {
+	in.skipped = append(in.skipped, fmt.Sprintf("Skipped %s, because %s.", nameOf(o), reason))
 }
 
 // addField records a field of an object if it selects or names another object.

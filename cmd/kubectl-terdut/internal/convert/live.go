@@ -37,7 +37,9 @@ var liveKinds = []schema.GroupVersionKind{
 
 // Read returns a live Deployment and the objects in its namespace that may be related to it. It also returns the kinds
 // that the user may not list. Of the Secrets, it reads only the metadata.
-func Read(ctx context.Context, c client.Reader, deployment client.ObjectKey) (_ []*unstructured.Unstructured, hidden []string, _ error) {
+func Read(
+	ctx context.Context, c client.Reader, deployment client.ObjectKey,
+) (_ []*unstructured.Unstructured, hidden []string, _ error) {
 	lists := make([][]*unstructured.Unstructured, len(liveKinds))
 	errs := make([]error, len(liveKinds))
 	var group errgroup.Group
@@ -71,7 +73,9 @@ func Read(ctx context.Context, c client.Reader, deployment client.ObjectKey) (_ 
 	return slices.Concat(lists...), hidden, nil
 }
 
-func list(ctx context.Context, c client.Reader, kind schema.GroupVersionKind, namespace string) (all []*unstructured.Unstructured, _ error) {
+func list(
+	ctx context.Context, c client.Reader, kind schema.GroupVersionKind, namespace string,
+) (all []*unstructured.Unstructured, _ error) {
 	if kind.Kind != "Secret" {
 		items, err := resource.Read(ctx, c, kind, client.InNamespace(namespace))
 		for i := range items {

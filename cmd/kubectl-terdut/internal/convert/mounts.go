@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/compare"
@@ -45,7 +46,7 @@ func (d *draft) withWholeDirectories(all []compare.Mount) (merged []compare.Moun
 }
 
 func (d *draft) mainMount(m *compare.Mount) {
-	switch {
+	switch class := ptr.Deref(m.CSI, corev1.CSIVolumeSource{}).VolumeAttributes["secretProviderClass"]; {
 	case d.isMounted(m.Path):
 		return
 	case m.HasKeys():
@@ -54,8 +55,8 @@ func (d *draft) mainMount(m *compare.Mount) {
 			mount.Mode = fmt.Sprintf("%04o", m.Mode&0o777)
 		}
 		d.load.Mounts = append(d.load.Mounts, mount)
-	case m.CSI != nil && m.CSI.VolumeAttributes["secretProviderClass"] != "" && m.SubPath == "":
-		d.load.Mounts = append(d.load.Mounts, steward.Mount{Path: m.Path, SecretProviderClass: m.CSI.VolumeAttributes["secretProviderClass"]})
+	case class != "" && m.SubPath == "":
+		d.load.Mounts = append(d.load.Mounts, steward.Mount{Path: m.Path, SecretProviderClass: class})
 	default:
 		d.sharedMount(m)
 	}
@@ -70,7 +71,8 @@ func (d *draft) isMounted(at string) bool {
 func (d *draft) sharedMount(m *compare.Mount) {
 	switch claim := m.PersistentVolumeClaim; {
 	case claim != nil:
-		d.Require("Keep your previous tool from deleting claim %s. The operator mounts it, but does not back it up.", claim.ClaimName)
+		d.Require("Keep your previous tool from deleting claim %s. The operator mounts it, but does not back it up.",
+			claim.ClaimName)
 		if !d.isMounted(m.Path) {
 			d.load.Mounts = append(d.load.Mounts, steward.Mount{Path: m.Path, Claim: claim.ClaimName, SubPath: m.SubPath})
 		}
@@ -110,7 +112,8 @@ func (d *draft) sidecarFiles(sidecar *steward.Sidecar, m *compare.Mount) {
 	}
 	data := d.configMap(m.ConfigMap)
 	if data == nil {
-		d.Require("Add ConfigMap %s to the input and convert again, so that sidecar %s gets a copy of its files.", m.ConfigMap, sidecar.Name)
+		d.Require("Add ConfigMap %s to the input and convert again, so that sidecar %s gets a copy of its files.",
+			m.ConfigMap, sidecar.Name)
 	}
 	for _, key := range slices.Sorted(maps.Keys(data)) {
 		switch m.SubPath {
@@ -119,7 +122,8 @@ func (d *draft) sidecarFiles(sidecar *steward.Sidecar, m *compare.Mount) {
 		case key:
 			sidecar.Files = with(sidecar.Files, m.Path, data[key])
 		}
-		d.Change("Sidecar %s has a copy of the files in ConfigMap %s. Edit them in the Application from now on.", sidecar.Name, m.ConfigMap)
+		d.Change("Sidecar %s has a copy of the files in ConfigMap %s. Edit them in the Application from now on.",
+			sidecar.Name, m.ConfigMap)
 	}
 }
 

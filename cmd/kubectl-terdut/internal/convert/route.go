@@ -62,7 +62,8 @@ func (d *draft) routes() []*unstructured.Unstructured {
 	if d.original.Service == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(d.referrers("Service", d.name)), func(o *unstructured.Unstructured) bool { return !isRoute(o) })
+	isOtherKind := func(o *unstructured.Unstructured) bool { return !isRoute(o) }
+	return slices.DeleteFunc(slices.Clone(d.referrers("Service", d.name)), isOtherKind)
 }
 
 func isRoute(o *unstructured.Unstructured) bool {
@@ -87,7 +88,7 @@ func (d *draft) route() {
 	for _, o := range routes {
 		p := readRoute(o)
 		p.reject(len(routes) > 1, "the Service has several routes")
-		p.reject(cmp.Or(o.GetNamespace(), d.GetNamespace()) != cmp.Or(d.GetNamespace(), o.GetNamespace()), "it is in another namespace")
+		p.reject(d.find(o.GetKind(), o.GetName()) != o, "it is in another namespace")
 		p.reject(len(o.GetOwnerReferences()) > 0, "another object owns it")
 		// A policy that is attached by name, such as a login, would not apply to the Application's route.
 		p.reject(len(d.referrers(o.GetKind(), o.GetName())) > 0, "a policy is attached to it")
@@ -99,7 +100,8 @@ func (d *draft) route() {
 		d.spec.Route = &p.Route
 		d.replace(o)
 		if len(p.Annotations) > 0 {
-			d.Require("Ask the platform team to permit these route annotations: %s.", strings.Join(slices.Sorted(maps.Keys(p.Annotations)), ", "))
+			d.Require("Ask the platform team to permit these route annotations: %s.",
+				strings.Join(slices.Sorted(maps.Keys(p.Annotations)), ", "))
 		}
 		d.Require("%s is not adopted. Replace it with the Application's route as docs/services/adopt.md describes.", nameOf(o))
 	}
@@ -244,7 +246,8 @@ func readHTTPRoute(o *unstructured.Unstructured) *published {
 		p.reject(len(r.BackendRefs) > 1, "it has several backends")
 		p.reject(len(route.Spec.Hostnames) == 0, "it has no hostname")
 		for _, backend := range r.BackendRefs {
-			p.reject(cmp.Or(backend.Kind, "Service") != "Service" || ptr.Deref(backend.Weight, 1) == 0, "it leads to no port of the pods")
+			p.reject(cmp.Or(backend.Kind, "Service") != "Service", "its backend is not a Service")
+			p.reject(ptr.Deref(backend.Weight, 1) == 0, "its backend has no weight")
 			for _, host := range route.Spec.Hostnames {
 				p.rules = append(p.rules, rule{host, prefix, backend.Name, intstr.FromInt32(backend.Port)})
 			}

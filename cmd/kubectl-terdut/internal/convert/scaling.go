@@ -1,6 +1,8 @@
 package convert
 
 import (
+	"slices"
+
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -20,8 +22,6 @@ func (d *draft) scaling() error {
 	d.load.Replicas = new(w.Replicas())
 	for _, o := range d.referrers(w.Kind, w.Name) {
 		kind := o.GetKind()
-		isScaler := kind == "HorizontalPodAutoscaler" || kind == "ScaledObject" || kind == "HTTPScaledObject"
-		w.IsAutoscaled = w.IsAutoscaled || isScaler
 		if len(o.GetOwnerReferences()) > 0 {
 			// Its owner, such as a ScaledObject, has a note of its own.
 			continue
@@ -47,6 +47,10 @@ func (d *draft) scaling() error {
 		}
 	}
 	return nil
+}
+
+func isAutoscaler(o *unstructured.Unstructured) bool {
+	return slices.Contains([]string{"HorizontalPodAutoscaler", "ScaledObject", "HTTPScaledObject"}, o.GetKind())
 }
 
 // autoscaler translates a HorizontalPodAutoscaler, if it only maintains a utilization of CPU or memory.
@@ -89,10 +93,12 @@ func autoscalerSpec(o *unstructured.Unstructured) (_ autoscalingv2.HorizontalPod
 	unknown, err := compare.Decode(o, old)
 	hpa.Spec.MinReplicas, hpa.Spec.MaxReplicas = old.Spec.MinReplicas, old.Spec.MaxReplicas
 	if target := old.Spec.TargetCPUUtilizationPercentage; target != nil {
-		cpu := &autoscalingv2.ResourceMetricSource{Name: corev1.ResourceCPU, Target: autoscalingv2.MetricTarget{AverageUtilization: target}}
+		cpu := &autoscalingv2.ResourceMetricSource{Name: corev1.ResourceCPU}
+		cpu.Target.AverageUtilization = target
 		hpa.Spec.Metrics = []autoscalingv2.MetricSpec{{Resource: cpu}}
 	}
 	// This version stores its other settings in annotations.
-	hasMore := old.Annotations["autoscaling.alpha.kubernetes.io/metrics"]+old.Annotations["autoscaling.alpha.kubernetes.io/behavior"] != ""
+	const prefix = "autoscaling.alpha.kubernetes.io/"
+	hasMore := old.Annotations[prefix+"metrics"] != "" || old.Annotations[prefix+"behavior"] != ""
 	return hpa.Spec, len(unknown) == 0 && !hasMore, err
 }

@@ -104,7 +104,8 @@ func (svc *service) backends(selected []*source) []*source {
 	}
 	serving := func(isServed func(*compare.Workload, int32) bool) []*source {
 		return slices.DeleteFunc(slices.Clone(selected), func(s *source) bool {
-			return !slices.ContainsFunc(svc.Spec.Ports, func(p corev1.ServicePort) bool { return isServed(s.workload, s.workload.Target(p)) })
+			serves := func(p corev1.ServicePort) bool { return isServed(s.workload, s.workload.Target(p)) }
+			return !slices.ContainsFunc(svc.Spec.Ports, serves)
 		})
 	}
 	if declaring := serving(func(w *compare.Workload, n int32) bool { return declaredBy(w, n) != nil }); len(declaring) > 0 {

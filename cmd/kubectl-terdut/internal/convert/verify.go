@@ -88,13 +88,15 @@ func (d *draft) checkSelectors(after *compare.Workload, children []preview.Chang
 			continue
 		case kind == "PodDisruptionBudget" && hasBudget:
 			d.replace(match.object)
-			d.Require("Delete %s, because a pod with two budgets cannot be evicted. The operator's allows one pod to be down.", name)
+			d.Require("Delete %s, because a pod with two budgets cannot be evicted. The operator creates one "+
+				"that allows one pod to be down.", name)
 		case !match.Matches(labels.Set(after.Template.Labels)):
 			d.Require("Make %s select %s too, because it would no longer select the pods.", name, label)
 		}
 	}
 	for _, match := range d.monitors() {
-		if name := nameOf(match.object); !slices.Contains(d.With, name) && after.Service != nil && !match.Matches(labels.Set(after.Service.Labels)) {
+		name := nameOf(match.object)
+		if !slices.Contains(d.With, name) && after.Service != nil && !match.Matches(labels.Set(after.Service.Labels)) {
 			d.Require("Make %s select %s, because the operator's Service has other labels.", name, label)
 		}
 	}
@@ -125,6 +127,10 @@ func (d *draft) checkService(svc *service, after *compare.Workload, label string
 	switch {
 	case svc == d.replaced():
 		return
+	case svc.Name == d.name && svc.Spec.ClusterIP == corev1.ClusterIPNone:
+		d.replace(svc.object)
+		d.Require("Delete the headless Service %s, whose name the operator needs for a Service with one address. If clients "+
+			"must find single pods, keep it under another name, and make it select %s.", svc.Name, label)
 	case svc.owner != nil && svc.owner != d.source && svc.owner.replaced() == svc:
 		d.Lose("Service %s no longer sends requests to these pods, because it now belongs to Application %[1]s.", svc.Name)
 	case slices.ContainsFunc(svc.Spec.Ports, isRenamed):
@@ -148,7 +154,8 @@ func (d *draft) checkNames(children []preview.Change) {
 		return from.SecretRef != nil && from.SecretRef.Name == d.name && from.Prefix == ""
 	}
 	if d.usesOwnSecret() && !slices.ContainsFunc(d.main.EnvFrom, isOwn) {
-		d.Change("Every key of Secret %s becomes a variable of the main container, because it has the Application's name.", d.name)
+		d.Change("Every key of Secret %s becomes a variable of the main container, because it has the "+
+			"Application's name.", d.name)
 	}
 }
 

@@ -19,7 +19,9 @@ import (
 
 // CompareAdopted adds to the change of an Application's Deployment how it differs from the live Deployment that the
 // Application adopts. A lost function is a warning that fails --strict=all. It does nothing without an adoption.
-func CompareAdopted(ctx context.Context, cluster *preview.Cluster, app *unstructured.Unstructured, children []preview.Change) error {
+func CompareAdopted(
+	ctx context.Context, cluster *preview.Cluster, app *unstructured.Unstructured, children []preview.Change,
+) error {
 	i := slices.IndexFunc(children, func(c preview.Change) bool {
 		return c.Kind == "Deployment" && c.Name == app.GetName() && c.Object != nil
 	})
