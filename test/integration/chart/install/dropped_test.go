@@ -39,6 +39,7 @@ modules:
       sharedStorageClass: shared
       databaseStorageClass: local
       storageClass: fast
+      secretStoreDriver: secrets-store-gke.csi.k8s.io
       dataNodes: {nodeSelector: {pool: data}}
       monitoringLabels: {release: prometheus}
       prober: {address: "blackbox.monitoring.svc:9115", module: steward, domains: [example.com]}
@@ -110,7 +111,7 @@ func TestUpgradeKeepsSiteSettings(t *testing.T) {
 	for setting := range strings.FieldsSeq(`gateway gatewayListener ingressClass ingressAnnotations dataNodes
 		routeAnnotationKeys certificateIssuer peers.gateway peers.prometheus waitImage imageCatalog cacheImage redisOperatorGroup
 		backupStore backupServiceAccount selinux volumeBackupSecret resticImage sharedStorageClass storageClass
-		databaseStorageClass monitoringLabels prober`) {
+		databaseStorageClass secretStoreDriver monitoringLabels prober`) {
 		w.Expect(refused).To(ContainElement(MatchRegexp(`^modules\.steward\.site\.%s\b`, setting)))
 	}
 	w.Expect(stewardFlags()).To(Equal(installed))

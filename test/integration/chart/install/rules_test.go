@@ -230,6 +230,7 @@ func rulesOnCreation(w *world, dana client.Client) {
 		{shop, file(strings.Repeat("a", 1400<<10)), "the size of the spec is 1401Ki"},
 		{shop, "{workload: {sidecars: [{name: a, image: nginx, files: {/a: " + strings.Repeat("a", 256<<10) + "}}]}}", "teams.maxManifest"},
 		{shop, "{jobs: [{name: a, schedule: '@daily', env: [{name: A, value: " + strings.Repeat("a", 256<<10) + "}]}]}", "teams.maxManifest"},
+		{shop, "{workload: {preStop: [" + strings.Repeat(strings.Repeat("a", 4096)+", ", 63) + strings.Repeat("a", 4096) + "]}}", "teams.maxManifest"},
 	} {
 		w.expectVerdict(dana.Create(w.t.Context(), w.application(test.namespace, "web", test.spec), client.DryRunAll), test.says, test.spec)
 	}

@@ -21,6 +21,7 @@ modules:
       dataNodes: {nodeSelector: {pool: data}, tolerations: [{key: pool, value: data}]}
       sharedStorageClass: nfs
       databaseStorageClass: local
+      secretStoreDriver: secrets-store-gke.csi.k8s.io
       cacheImage: registry.example.com/valkey:9.1
       redisOperatorGroup: main
       monitoringLabels: {release: prometheus, team: platform}
