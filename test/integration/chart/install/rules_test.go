@@ -385,6 +385,7 @@ func rulesOnChange(w *world, dana client.Client) {
 // issuer are not allowed by the "teams" rule set.
 func rulesWithoutGateway(w *world, dana client.Client) {
 	w.run("upgrade", chart, "--reuse-values", "--set=modules.steward.site.gateway=",
+		"--set=allowDropped={modules.steward.site.gateway}",
 		"--set=modules.steward.site.ingressClass=site", "--set=modules.steward.site.certificateIssuer=site")
 	create := func(fields string) error {
 		app := w.application(shop, "web", "{route: {hostnames: [shop.example.com], "+fields+"}}")
