@@ -28,7 +28,10 @@ func (rep *Report) Deployment(
 	existing := snap.PodsOf(app, ref)
 	// Use the latest version of the Deployment, which this reconcile may have just created.
 	existing.Deployment = deployment
+	isOnlyWorkloadStopped := rep.StopOf(ref) != "" && ref.Name == app.Name && !rep.IsSuspended(app)
 	switch {
+	case isOnlyWorkloadStopped && isEmptyAndUnobserved(deployment):
+		return "", pods.Changed()
 	case rep.StopOf(ref) != "":
 		return "", stopProblem(app, existing)
 	case deployment == nil:
@@ -54,6 +57,12 @@ func (rep *Report) Deployment(
 		return "", problem
 	}
 	return rep.degradedOrDown(ref, deployment, problem)
+}
+
+// isEmptyAndUnobserved reports whether a Deployment has no pods to stop, but the Deployment controller has yet to observe
+// its spec. The Deployment is nil if this reconcile has created it.
+func isEmptyAndUnobserved(d *appsv1.Deployment) bool {
+	return d == nil || (live.IsStopped(d) && d.Status.Replicas == 0 && d.Status.ObservedGeneration < d.Generation)
 }
 
 // PendingRollout describes the unfinished rollout of a Deployment, for display by the kubectl plugin. It returns an

@@ -57,6 +57,7 @@ func processScenarios() []scenario {
 			expectField(tidyCronJob, "{.spec.suspend}", "false"), expectAbsent("Service platform/shop"),
 			release("2"), expectCondition(shopApplication, "Ready", "True Ready"),
 			expectField(tidyCronJob, "{..containers[0].image}", "example.com/shop:2"),
+			expectNoEvent("are being stopped"),
 		}},
 		{name: "job-fails", before: start, steps: steps{
 			patch(tidyCronJob, "status: {lastScheduleTime: '2000-01-01T03:00:00Z'}"),
