@@ -33,7 +33,7 @@ func TestUpgradeFromAnEarlierChart(t *testing.T) {
 	w := newWorld(t, "earlier")
 	defer w.installMonitoring()()
 	older, later := w.valuesFile(olderValues), w.valuesFile(laterValues)
-	w.run("install", w.chartAt(release011), "--create-namespace", older, later)
+	w.run("install", w.chartAt(release011), "--create-namespace", "--skip-crds", older, later)
 	defer w.run("uninstall")
 	safeguards := func() string {
 		return w.mustKubectl("get", "deployments,prometheusrules,validatingadmissionpolicies,appclasses", "-n", w.system,
