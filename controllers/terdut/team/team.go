@@ -105,11 +105,16 @@ func (r *Reconciler) sync(
 	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the TerdutServer admits this team")
 	k := newKind(w, team, at)
 	// Groups that somebody else has set are left alone. Those from a removed spec.oidc are cleared first.
-	team.Status.ManagesGroups = team.Status.ManagesGroups || team.Spec.OIDC != nil
-	if err := k.reconcile(ctx); err != nil {
-		return []metav1.Condition{resolved}, err
+	if team.Spec.OIDC != nil && record.Of(team) != nil {
+		team.Status.ManagesGroups = true
 	}
-	if err := k.forgetKept(ctx); err != nil {
+	err := k.reconcile(ctx)
+	// The reconcile may have reloaded the resource since ResetDefaultedDeletion set this field in memory.
+	team.Status.DeletionPolicyChecked = true
+	if err == nil {
+		err = k.forgetKept(ctx)
+	}
+	if err != nil {
 		return []metav1.Condition{resolved}, err
 	}
 	team.Status.ManagesGroups = team.Spec.OIDC != nil

@@ -56,6 +56,27 @@ func TestOnlyOwnGroupsAreCleared(t *testing.T) {
 	f.Expect(team.Status.ManagesGroups).To(BeFalse())
 }
 
+func TestGroupsThatWereNeverSetAreNotCleared(t *testing.T) {
+	f := terduttest.New(t)
+	teams := newReconciler(f)
+	api := f.Remote.Admin()
+	existing, err := api.CreateTeam(t.Context(), "ops")
+	f.Must(err)
+	f.Expect(api.SetTeamOIDCGroups(t.Context(), existing.ID, terdutapi.OIDCGroups{MemberGroup: "staff"})).Error().NotTo(HaveOccurred())
+	team := terduttest.NewTeam(f.Server.Namespace, "ops")
+	team.Spec.AdoptionPolicy = v1alpha1.AdoptionNever
+	team.Spec.OIDC = &v1alpha1.TeamOIDC{MemberGroup: "own"}
+	f.Create(team)
+	f.Expect(f.Reconcile(teams, team)).To(Equal("False NameConflict"))
+	f.Expect(team.Status.ManagesGroups).To(BeFalse())
+
+	team.Spec.AdoptionPolicy = v1alpha1.AdoptionAuto
+	team.Spec.OIDC = nil
+	f.Update(team)
+	f.Expect(f.Reconcile(teams, team)).To(Equal("True Ready"))
+	f.Expect(f.Remote.Teams()).To(ConsistOf(HaveField("MemberGroup", "staff")))
+}
+
 func TestAdoption(t *testing.T) {
 	for name, c := range map[string]struct {
 		namespace string
