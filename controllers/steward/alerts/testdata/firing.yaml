@@ -113,6 +113,18 @@ tests:
         exp_samples:
           - {labels: '{alertname="DatabaseSlotInactive",slot_name="abandoned",severity="warning"}', value: 1}
 
+  - name: the oldest transaction ID of the database passes one billion
+    interval: 1m
+    input_series:
+      - {series: 'cnpg_pg_database_xid_age{namespace="shop",pod="payments-db-1",datname="app"}', values: 900000000x19 1100000000x30}
+      - {series: 'cnpg_pg_database_mxid_age{namespace="shop",pod="payments-db-1",datname="app"}', values: 200000000x50}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 19m}
+      - expr: *firing
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="DatabaseTransactionIDOld",application="payments",namespace="shop",team="money",severity="warning"}', value: 1}
+
   - name: the oldest multixact ID of the database passes one billion
     interval: 1m
     input_series:
