@@ -61,9 +61,8 @@ func Find(
 	if err := api.Get(ctx, live.Key(app, service.Name), object); err != nil {
 		return nil, fmt.Errorf("read %s: %w", service.Ref, err)
 	}
-	if staging.IsUpdating(object, now) {
-		state := fmt.Sprintf("%s is restarting with a new PostgreSQL image", service.Ref)
-		return &Pending{Service: service, Application: app.Name, State: state, LastProgress: now, RecheckAfter: reactionTime}, nil
+	if update := ImageUpdate(app, object, now); update != nil {
+		return update, nil
 	}
 	changed := apply.LastApplied(object)
 	if object.GetGeneration() <= 1 || changed.Before(since) {
@@ -90,6 +89,17 @@ func Find(
 		return nil, nil
 	}
 	return pending, nil
+}
+
+// ImageUpdate returns the restart of an Application's Cluster if package staging is updating its image. The Cluster may
+// be nil.
+func ImageUpdate(app *v1alpha1.Application, cluster client.Object, now time.Time) *Pending {
+	if cluster == nil || !staging.IsUpdating(cluster, now) {
+		return nil
+	}
+	service := spec.Database(app)
+	state := fmt.Sprintf("%s is restarting with a new PostgreSQL image", service.Ref)
+	return &Pending{Service: service, Application: app.Name, State: state, LastProgress: now, RecheckAfter: reactionTime}
 }
 
 // observation is what the status and the pods of a data service show about its restart.

@@ -227,7 +227,13 @@ func firstImageScenarios() []scenario {
 // TestImageUpdateAndMigration checks that an image update and a migration never overlap, and that a failed test holds
 // no release. It injects no faults, because it checks the state at exact times.
 func TestImageUpdateAndMigration(t *testing.T) {
+	const retained = "Cluster platform/old-db"
 	shop := givenCatalog().and(givenReleasedShop()...)
+	withRetained := givenCatalog().and(
+		applyApplication("old", "database: {deletionPolicy: Retain}"),
+		applyApplication("shop", webSpec+", database: {secretRef: {name: old-db-app}}, migration: {args: [migrate]}, "+processesSpec),
+		remove("Application platform/old"),
+	)
 	for _, s := range []scenario{
 		{name: "the migration waits", before: shop, steps: steps{
 			together(
@@ -238,6 +244,15 @@ func TestImageUpdateAndMigration(t *testing.T) {
 				unannotate(databaseCluster, cnpg.AnnotationLoop),
 			),
 			expectImageTag("2"), expectImage(databaseCluster, newImage, ""),
+		}},
+		{name: "the migration waits for a retained database", before: withRetained, steps: steps{
+			together(
+				freezeStatus(retained), publishImage(newImage), runFor(time.Minute), expectImage(retained, newImage, "Updating"),
+				release("2"), runFor(time.Minute), expectCreations(migrationJob, 0),
+				expectMessage("MigrationReady", "old-db is restarting with a new PostgreSQL image"),
+				unannotate(retained, cnpg.AnnotationLoop),
+			),
+			expectImageTag("2"), expectImage(retained, newImage, ""),
 		}},
 		{name: "the update waits", before: shop.and(release("hangs")), steps: steps{
 			publishImage(newImage), expectImage(databaseCluster, oldImage, "Migrating"),

@@ -7,6 +7,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -48,6 +49,26 @@ func ReadRestart(
 				facts.Restart = pending
 				return err
 			}
+		}
+	}
+	return readRetainedUpdate(ctx, reader, app, snap, facts)
+}
+
+// readRetainedUpdate looks for an image update of a retained database that the migration uses. No Application defines
+// such a database, so it is found by the name of its Secret.
+func readRetainedUpdate(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	for _, secret := range sets.List(spec.MigrationSecrets(app)) {
+		owner := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: spec.Provider(secret)}}
+		service := spec.Database(owner)
+		if secret != service.ManagedSecret {
+			continue
+		}
+		cluster, err := reader.Get(ctx, app, service.Ref, reader.Cached)
+		if err != nil {
+			return err
+		}
+		if facts.Restart = restart.ImageUpdate(owner, cluster, snap.Now); facts.Restart != nil {
+			return nil
 		}
 	}
 	return nil
