@@ -97,15 +97,17 @@ func lastWALScenarios() []scenario {
 	}
 }
 
+const (
+	copyCluster = "Cluster platform/copy-db"
+	// oldPodYAML is a pod that still uses the shop Application's own database, and so delays a cutover.
+	oldPodYAML = "{apiVersion: v1, kind: Pod, metadata: {name: old, namespace: platform, " +
+		"labels: {app.kubernetes.io/instance: shop, app.kubernetes.io/managed-by: terdut-operator, " +
+		"platform.steward.sh/application: shop}}, spec: {containers: " +
+		"[{name: shop, env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: shop-db-app, key: uri}}}]}]}}"
+)
+
 // cutoverScenarios cover moving an Application's processes to the database of another Application, and back.
 func cutoverScenarios() []scenario {
-	const (
-		copyCluster = "Cluster platform/copy-db"
-		oldPodYAML  = "{apiVersion: v1, kind: Pod, metadata: {name: old, namespace: platform, " +
-			"labels: {app.kubernetes.io/instance: shop, app.kubernetes.io/managed-by: terdut-operator, " +
-			"platform.steward.sh/application: shop}}, spec: {containers: " +
-			"[{name: shop, env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: shop-db-app, key: uri}}}]}]}}"
-	)
 	applyShopWith := func(secretNamePath string) step {
 		return applyApplication("shop",
 			webSpec+", tier: development, workers: [{name: mail}], jobs: [{name: tidy, schedule: '@daily'}], "+

@@ -128,6 +128,10 @@ func imageUpdateScenarios() []scenario {
 	))
 	// Without the permission to read the catalog, the Cluster refers to it, as it did in operator version 0.11.
 	unpinned := givenCatalog().and(forbidCatalog(true), applyApplication("shop", "database: {highAvailability: true}"))
+	cuttingOver := givenCatalog().and(
+		together(applyApplication("shop", webSpec+", tier: development, database: {}"), applyApplication("copy", "database: {}")),
+		apply(oldPodYAML), patch(shopApplication, "spec: {database: {secretRef: {name: copy-db-app}}}"),
+	)
 	expectUntouched := together(expectCreations(databasePod, 0), expectReady(shopApplication))
 	return []scenario{
 		{name: "image-is-pinned", before: unpinned, steps: steps{
@@ -137,6 +141,18 @@ func imageUpdateScenarios() []scenario {
 			expectField(databaseCluster, "{.spec.imageCatalogRef}", ""),
 			expectField(shopApplication, "{.status.database.image}", oldImage), expectUntouched, expectNoEvent("Drift"),
 			publishImage(newImage), expectImage(databaseCluster, newImage, ""), expectNoEvent("Drift"),
+		}},
+		{name: "image-is-not-pinned", before: unpinned, steps: steps{
+			annotate(shopApplication, "platform.steward.sh/paused", "true"),
+			forbidCatalog(false), expectImage(databaseCluster, "", "PausedBeforePin"),
+			patch(databaseCluster, "spec: {postgresql: {extensions: [{name: pgvector}]}}"),
+			unannotate(shopApplication, "platform.steward.sh/paused"), expectImage(databaseCluster, "", "CatalogExtensions"),
+			expectMessage("DatabaseReady", "the catalog also supplies the images of its extensions"),
+		}},
+		{name: "image-waits-for-a-cutover", before: cuttingOver, steps: steps{
+			publishImage(newImage),
+			expectImage(databaseCluster, oldImage, "CuttingOver"), expectImage(copyCluster, oldImage, "CuttingOver"),
+			remove("Pod platform/old"), expectImage(databaseCluster, newImage, ""), expectImage(copyCluster, newImage, ""),
 		}},
 		{name: "image-updates-tiers-in-order", before: fleet, steps: steps{
 			annotate("Application second/blog", "platform.steward.sh/paused", "true"),
