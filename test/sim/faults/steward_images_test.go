@@ -128,6 +128,10 @@ func imageUpdateScenarios() []scenario {
 	))
 	// Without the permission to read the catalog, the Cluster refers to it, as it did in operator version 0.11.
 	unpinned := givenCatalog().and(forbidCatalog(true), applyApplication("shop", "database: {highAvailability: true}"))
+	cuttingOver := givenCatalog().and(
+		together(applyApplication("shop", webSpec+", tier: development, database: {}"), applyApplication("copy", "database: {}")),
+		apply(oldPodYAML), patch(shopApplication, "spec: {database: {secretRef: {name: copy-db-app}}}"),
+	)
 	expectUntouched := together(expectCreations(databasePod, 0), expectReady(shopApplication))
 	return []scenario{
 		{name: "image-is-pinned", before: unpinned, steps: steps{
@@ -137,6 +141,18 @@ func imageUpdateScenarios() []scenario {
 			expectField(databaseCluster, "{.spec.imageCatalogRef}", ""),
 			expectField(shopApplication, "{.status.database.image}", oldImage), expectUntouched, expectNoEvent("Drift"),
 			publishImage(newImage), expectImage(databaseCluster, newImage, ""), expectNoEvent("Drift"),
+		}},
+		{name: "image-is-not-pinned", before: unpinned, steps: steps{
+			annotate(shopApplication, "platform.steward.sh/paused", "true"),
+			forbidCatalog(false), expectImage(databaseCluster, "", "PausedBeforePin"),
+			patch(databaseCluster, "spec: {postgresql: {extensions: [{name: pgvector}]}}"),
+			unannotate(shopApplication, "platform.steward.sh/paused"), expectImage(databaseCluster, "", "CatalogExtensions"),
+			expectMessage("DatabaseReady", "the catalog also supplies the images of its extensions"),
+		}},
+		{name: "image-waits-for-a-cutover", before: cuttingOver, steps: steps{
+			publishImage(newImage),
+			expectImage(databaseCluster, oldImage, "CuttingOver"), expectImage(copyCluster, oldImage, "CuttingOver"),
+			remove("Pod platform/old"), expectImage(databaseCluster, newImage, ""), expectImage(copyCluster, newImage, ""),
 		}},
 		{name: "image-updates-tiers-in-order", before: fleet, steps: steps{
 			annotate("Application second/blog", "platform.steward.sh/paused", "true"),
@@ -227,7 +243,13 @@ func firstImageScenarios() []scenario {
 // TestImageUpdateAndMigration checks that an image update and a migration never overlap, and that a failed test holds
 // no release. It injects no faults, because it checks the state at exact times.
 func TestImageUpdateAndMigration(t *testing.T) {
+	const retained = "Cluster platform/old-db"
 	shop := givenCatalog().and(givenReleasedShop()...)
+	withRetained := givenCatalog().and(
+		applyApplication("old", "database: {deletionPolicy: Retain}"),
+		applyApplication("shop", webSpec+", database: {secretRef: {name: old-db-app}}, migration: {args: [migrate]}, "+processesSpec),
+		remove("Application platform/old"),
+	)
 	for _, s := range []scenario{
 		{name: "the migration waits", before: shop, steps: steps{
 			together(
@@ -238,6 +260,15 @@ func TestImageUpdateAndMigration(t *testing.T) {
 				unannotate(databaseCluster, cnpg.AnnotationLoop),
 			),
 			expectImageTag("2"), expectImage(databaseCluster, newImage, ""),
+		}},
+		{name: "the migration waits for a retained database", before: withRetained, steps: steps{
+			together(
+				freezeStatus(retained), publishImage(newImage), runFor(time.Minute), expectImage(retained, newImage, "Updating"),
+				release("2"), runFor(time.Minute), expectCreations(migrationJob, 0),
+				expectMessage("MigrationReady", "old-db is restarting with a new PostgreSQL image"),
+				unannotate(retained, cnpg.AnnotationLoop),
+			),
+			expectImageTag("2"), expectImage(retained, newImage, ""),
 		}},
 		{name: "the update waits", before: shop.and(release("hangs")), steps: steps{
 			publishImage(newImage), expectImage(databaseCluster, oldImage, "Migrating"),
