@@ -9,18 +9,33 @@ import (
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/sets"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// allowedPriorities returns the PriorityClasses that the pods of a sandbox may use. If its AppClass lists none, that is
+var priorityKind = schedulingv1.SchemeGroupVersion.WithKind("PriorityClass")
+
+// priorityQuota returns the quota that limits the PriorityClasses of a sandbox. If its AppClass lists none, it allows
 // the cluster's default class. The sandbox then also keeps the classes that were allowed so far and are still in use,
 // because its pods could otherwise not be replaced. The warnings name those classes.
-func (r *Reconciler) allowedPriorities(ctx context.Context, box sandbox.Sandbox) ([]string, []warning.Warning, error) {
+//
+// The quota is nil if the operator may not look up the default class, without which no pod might be admitted.
+func (r *Reconciler) priorityQuota(
+	ctx context.Context, w *status.Writer, box sandbox.Sandbox,
+) (*corev1ac.ResourceQuotaApplyConfiguration, []warning.Warning, error) {
 	if listed := box.Class.Spec.PriorityClasses; listed != nil {
-		return *listed, nil, nil
+		return box.PriorityQuota(*listed), nil, nil
+	}
+	if isWatched, err := r.watches.Ensure(ctx, priorityKind); err != nil {
+		return nil, nil, err
+	} else if !isWatched {
+		w.RequeueAfter(status.PollInterval)
+		return nil, []warning.Warning{warning.Data("the operator may not list PriorityClasses, so it cannot limit the " +
+			"priority of the sandbox's pods. Ask the platform team to update the role of the tend module")}, nil
 	}
 	classes := &schedulingv1.PriorityClassList{}
 	if err := r.Client.List(ctx, classes); err != nil {
@@ -33,13 +48,17 @@ func (r *Reconciler) allowedPriorities(ctx context.Context, box sandbox.Sandbox)
 		}
 	}
 	kept, err := r.keptPriorities(ctx, box, defaults)
-	if err != nil || len(kept) == 0 {
-		return sets.List(defaults), nil, err
+	if err != nil {
+		return nil, nil, err
+	}
+	quota := box.PriorityQuota(sets.List(defaults.Union(kept)))
+	if len(kept) == 0 {
+		return quota, nil, nil
 	}
 	unlisted := warning.Hint("the sandbox still uses PriorityClass %s, which AppClass %s does not allow. Remove "+
 		"priorityClassName from its workloads, or ask the platform team to set priorityClasses",
 		strings.Join(sets.List(kept), ", "), box.Class.Name)
-	return sets.List(defaults.Union(kept)), []warning.Warning{unlisted}, nil
+	return quota, []warning.Warning{unlisted}, nil
 }
 
 // keptPriorities returns the PriorityClasses, other than the defaults, that the sandbox uses and that its existing quota

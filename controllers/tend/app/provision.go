@@ -55,6 +55,9 @@ func (r *Reconciler) applyQuota(ctx context.Context, w *status.Writer, box sandb
 	var failed error
 	// Continue after an error, so that a mistake in one quota does not prevent the others from being applied.
 	put := func(quota *corev1ac.ResourceQuotaApplyConfiguration) {
+		if quota == nil {
+			return
+		}
 		err := r.apply(ctx, w, box.App, v1alpha1.ConditionCapsEnforced, quota)
 		if err == nil {
 			applied = append(applied, quota)
@@ -62,13 +65,9 @@ func (r *Reconciler) applyQuota(ctx context.Context, w *status.Writer, box sandb
 		failed = cmp.Or(failed, err)
 	}
 	put(box.Quota(box.Hard()))
-	if extra := box.ExtraQuota(); extra != nil {
-		put(extra)
-	}
-	allowed, exceeded, err := r.allowedPriorities(ctx, box)
-	if err == nil {
-		put(box.PriorityQuota(allowed))
-	}
+	put(box.ExtraQuota())
+	priorities, exceeded, err := r.priorityQuota(ctx, w, box)
+	put(priorities)
 	// Apply the LimitRange last, which usually gives Kubernetes the time to enforce the quotas before they are read.
 	failed = cmp.Or(failed, err, r.apply(ctx, w, box.App, v1alpha1.ConditionCapsEnforced, box.LimitRange()))
 	for _, quota := range applied {

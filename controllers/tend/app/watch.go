@@ -37,8 +37,6 @@ import (
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, secrets cache.Cache) error {
 	b := fairqueue.For(mgr, &v1alpha1.App{}, controller.Options{}).
 		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client))
-	// Kubernetes gives every new pod the default PriorityClass, so the quotas must follow a change of it at once.
-	b.Watches(&schedulingv1.PriorityClass{}, handler.EnqueueRequestsFromMapFunc(r.appsOfDefaultPriority))
 	owner := apply.EnqueueOwner("App", true)
 	for _, o := range []client.Object{
 		&corev1.Namespace{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &corev1.ConfigMap{}, &rbacv1.RoleBinding{},
@@ -57,7 +55,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 	if err != nil {
 		return err
 	}
-	r.watches = optional.NewWatches(mgr.GetRESTMapper(), func(_ context.Context, kind schema.GroupVersionKind) error {
+	r.watches = optional.NewWatches(mgr.GetRESTMapper(), func(ctx context.Context, kind schema.GroupVersionKind) error {
+		if kind == priorityKind {
+			return r.watchPriorities(ctx, c, mgr.GetCache())
+		}
 		if kind == runKind {
 			run := &metav1.PartialObjectMetadata{}
 			run.SetGroupVersionKind(kind)
@@ -71,6 +72,16 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 		return c.Watch(source.Kind[client.Object](mgr.GetCache(), o, owner))
 	})
 	return r.watches.EnsureAll(ctx, runKind, sandbox.ProjectKind, ciliumPolicyKind)
+}
+
+// watchPriorities watches the PriorityClasses. Kubernetes gives every new pod the default one, so the quotas must follow
+// a change of it at once. It checks the permission first, because a watch without it would block every read of the kind.
+func (r *Reconciler) watchPriorities(ctx context.Context, c controller.Controller, objects cache.Cache) error {
+	if err := r.Live.List(ctx, &schedulingv1.PriorityClassList{}, client.Limit(1)); err != nil {
+		return err
+	}
+	enqueue := handler.EnqueueRequestsFromMapFunc(r.appsOfDefaultPriority)
+	return c.Watch(source.Kind[client.Object](objects, &schedulingv1.PriorityClass{}, enqueue))
 }
 
 // appsOfDefaultPriority returns a reconcile request for every App if the object is a default PriorityClass.

@@ -43,11 +43,14 @@ func useCatalog() step {
 }
 
 // forbidCatalog denies or restores the operator's permission to read the catalog.
-func forbidCatalog(isForbidden bool) step {
+func forbidCatalog(isForbidden bool) step { return forbidKind("ClusterImageCatalog", isForbidden) }
+
+// forbidKind denies or restores the operator's permission to read a kind.
+func forbidKind(kind string, isForbidden bool) step {
 	return action(func(r *run) error {
 		r.forbiddenKind = ""
 		if isForbidden {
-			r.forbiddenKind = "ClusterImageCatalog"
+			r.forbiddenKind = kind
 		}
 		r.enqueueAll()
 		return nil

@@ -1,6 +1,12 @@
 package faults
 
 import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
@@ -41,4 +47,22 @@ func prunedSandboxScenarios() []scenario {
 			usePriority("null"), expectAllowed(""),
 		}},
 	}
+}
+
+// TestSandboxWithoutPermissionForPriorities runs an operator whose role has not been updated. It injects no faults,
+// because a restarted operator would notice the new permission sooner.
+func TestSandboxWithoutPermissionForPriorities(t *testing.T) {
+	const priorityQuota = "ResourceQuota tend-app-box/tend-priority-classes"
+	expectWarning := assertion(func(r *run) error {
+		caps := meta.FindStatusCondition(get[tend.App](r, "/box").Status.Conditions, tend.ConditionCapsEnforced)
+		if !strings.Contains(caps.Message, "may not list PriorityClasses") {
+			return fmt.Errorf("the message of %s is %q", caps.Type, caps.Message)
+		}
+		return nil
+	})
+	referenceRun(t, &scenario{name: "forbidden", before: steps{forbidKind("PriorityClass", true)}, steps: steps{
+		together(apply(namespacesYAML), apply(sandboxPlatformYAML)), apply(boxAppYAML, "Retain"),
+		expectReady(boxApp), expectAbsent(priorityQuota), expectWarning,
+		forbidKind("PriorityClass", false), advanceClock(time.Minute), expectField(priorityQuota, "{.spec.hard.pods}", "0"),
+	}})
 }
