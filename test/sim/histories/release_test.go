@@ -63,6 +63,17 @@ func TestTimeoutBeginsAfterTheDrain(t *testing.T) {
 	})
 }
 
+func TestTimeoutWaitsForStartupSeconds(t *testing.T) {
+	runScenario(t, func(s scenario) {
+		s.do("create", "workload.healthCheck: {path: /, startupSeconds: 1800}", "rollout: {timeout: 2m}")
+		s.do("edit", withImage("2"+everyPodDies))
+		s.advance(20 * time.Minute)
+		s.Expect(s.condition("Stalled").Reason).NotTo(Equal("RolloutFailed"))
+		s.advance(20 * time.Minute)
+		s.Expect(s.condition("Stalled").Reason).To(Equal("RolloutFailed"))
+	})
+}
+
 func TestPodThatOutlastsItsGracePeriodFailsARelease(t *testing.T) {
 	runScenario(t, func(s scenario) {
 		s.do("create", withImage("1"+drainsSlowly), shortGraceWorker, "rollout: {timeout: 2m}")
