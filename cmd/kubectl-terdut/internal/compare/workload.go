@@ -3,6 +3,7 @@ package compare
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -50,7 +51,9 @@ func Decode(o *unstructured.Unstructured, into any) (unknown []string, err error
 		return nil, fmt.Errorf("%s %s is not valid: %w", o.GetKind(), o.GetName(), err)
 	}
 	for _, problem := range problems {
-		unknown = append(unknown, problem.(strictjson.FieldError).FieldPath())
+		if field, found := errors.AsType[strictjson.FieldError](problem); found {
+			unknown = append(unknown, field.FieldPath())
+		}
 	}
 	return unknown, nil
 }
