@@ -53,7 +53,7 @@ var _ = Describe("A job without a service", Label(adoption), func() {
 		cluster.Apply(ctx, report.namespace, page.Replace(GinkgoTB(), "the example", manifest, "exit 0", "exit 1"))
 		report.await(ctx, "JobsReady", "JobFailed")
 		Eventually(ctx, activeAlertsIn).WithArguments(site).Should(ConsistOf("JobFailed"))
-		Expect(alice.succeed(ctx, "kubectl terdut status report")).To(ContainSubstring("has not succeeded"))
+		Expect(alice.succeed(ctx, "kubectl terdut status report")).To(ContainSubstring("report-nightly has failed with exit code 1"))
 	})
 })
 
