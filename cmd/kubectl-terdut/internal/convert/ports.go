@@ -43,8 +43,8 @@ func (d *draft) ports() {
 	for _, c := range d.original.Containers() {
 		for _, port := range c.Ports {
 			if !spec.HasPortNumber(all, port.ContainerPort) {
-				d.Change("Port %d is no longer declared, because no Service in the input uses it. It stays reachable by its number.",
-					port.ContainerPort)
+				d.Change("Port %d is no longer declared, because no Service in the input uses it. It stays "+
+					"reachable by its number.", port.ContainerPort)
 			}
 		}
 	}
@@ -52,11 +52,17 @@ func (d *draft) ports() {
 
 // usedPorts returns the container ports that a Service targets or a PodMonitor scrapes.
 func (d *draft) usedPorts() (all []steward.Port) {
-	add := func(number int32, fallbackName string) *steward.Port {
+	byName := d.namedPorts()
+	add := func(number int32, nameInService string) *steward.Port {
 		if i := slices.IndexFunc(all, func(p steward.Port) bool { return p.ContainerPort == number }); i >= 0 {
 			return &all[i]
 		}
-		names := []string{declaredName(d.original, number), fallbackName, "http", fmt.Sprint("port-", number)}
+		// A port has one name in both the pod and the Service. The pod's name wins only if something refers to it.
+		declared := declaredName(d.original, number)
+		names := []string{nameInService, declared, "http", fmt.Sprint("port-", number)}
+		if slices.Contains(byName, declared) {
+			names[0] = declared
+		}
 		i := slices.IndexFunc(names, func(name string) bool {
 			other := d.original.PortNumber(intstr.FromString(name))
 			return len(validation.IsValidPortName(name)) == 0 && !spec.HasPort(all, name) && (other == 0 || other == number)
@@ -74,17 +80,33 @@ func (d *draft) usedPorts() (all []steward.Port) {
 			}
 		}
 	}
-	for _, match := range d.selectedBy(d.original.Template.Labels) {
-		endpoints, _, _ := unstructured.NestedFieldNoCopy(match.object.Object, "spec", "podMetricsEndpoints")
-		walk("", endpoints, func(_ string, endpoint map[string]any) {
-			name, _ := endpoint["port"].(string)
-			if number := d.original.PortNumber(intstr.FromString(name)); number != 0 && name != "" {
-				add(number, "")
-			}
-		})
+	for _, name := range byName {
+		if number := d.original.PortNumber(intstr.FromString(name)); number != 0 {
+			add(number, "")
+		}
 	}
 	d.addServicePorts(all)
 	return all
+}
+
+// namedPorts returns the names of the TCP ports to which a Service or a PodMonitor refers by name.
+func (d *draft) namedPorts() (names []string) {
+	for _, svc := range d.services {
+		for _, p := range svc.Spec.Ports {
+			if compare.IsTCP(p) {
+				names = append(names, p.TargetPort.StrVal)
+			}
+		}
+	}
+	for _, match := range d.selectedBy(d.original.Template.Labels) {
+		endpoints, _, _ := unstructured.NestedFieldNoCopy(match.object.Object, "spec", "podMetricsEndpoints")
+		walk("", endpoints, func(_ string, endpoint map[string]any) {
+			port, _ := endpoint["port"].(string)
+			target, _ := endpoint["targetPort"].(string)
+			names = append(names, port, target)
+		})
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
 }
 
 // addServicePorts keeps the numbers under which the replaced Service offers the ports.
@@ -129,53 +151,4 @@ func (d *draft) target(port intstr.IntOrString) int32 {
 		}
 	}
 	return 0
-}
-
-// serviceMonitor holds the fields of a ServiceMonitor that observability.metrics can replace.
-type serviceMonitor struct {
-	header
-	Spec struct {
-		Selector          any `json:"selector"`
-		NamespaceSelector any `json:"namespaceSelector"`
-		Endpoints         []struct {
-			Port          string `json:"port"`
-			Path          string `json:"path"`
-			Interval      string `json:"interval"`
-			ScrapeTimeout string `json:"scrapeTimeout"`
-		} `json:"endpoints"`
-	} `json:"spec"`
-}
-
-// metrics translates a simple ServiceMonitor. Without one, it turns scraping off, because the operator would otherwise
-// request /metrics from a service that may not have it, and alert about that.
-func (d *draft) metrics() {
-	ports := d.load.AllPorts()
-	if len(ports) == 0 {
-		return
-	}
-	metrics := &steward.Metrics{Enabled: new(false)}
-	d.spec.Observability = &steward.Observability{Metrics: metrics}
-	for _, match := range d.monitors() {
-		var monitor serviceMonitor
-		if unknown, err := compare.Decode(match.object, &monitor); err != nil || len(unknown) > 0 || len(monitor.Spec.Endpoints) != 1 {
-			continue
-		}
-		endpoint := monitor.Spec.Endpoints[0]
-		number := d.target(intstr.FromString(endpoint.Port))
-		if i := slices.IndexFunc(ports, func(p steward.Port) bool { return p.ContainerPort == number }); i >= 0 {
-			*metrics = steward.Metrics{Port: ports[i].Name, Path: endpoint.Path}
-			d.replace(match.object)
-			d.Require("Delete %s, unless it also scrapes other Services. The operator creates its own.", nameOf(match.object))
-			d.Change("The metrics are scraped at the interval of the Application's tier.")
-			return
-		}
-	}
-}
-
-// monitors returns the ServiceMonitors that select the replaced Service.
-func (d *draft) monitors() []selector {
-	if d.original.Service == nil {
-		return nil
-	}
-	return slices.DeleteFunc(d.selectedBy(d.original.Service.Labels), func(s selector) bool { return s.object.GetKind() != "ServiceMonitor" })
 }
