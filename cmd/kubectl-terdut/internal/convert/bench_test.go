@@ -14,7 +14,7 @@ import (
 // BenchmarkConvert converts services that are all in one namespace, each with a Service, an Ingress and an autoscaler.
 func BenchmarkConvert(b *testing.B) {
 	probes := "readinessProbe: {httpGet: {path: /ready, port: http}}, livenessProbe: {httpGet: {path: /live, port: http}}"
-	for _, count := range []int{100, 1000, 10000} {
+	for _, count := range []int{100, 1000, 4000} {
 		b.Run(fmt.Sprint(count), func(b *testing.B) {
 			var objects []*unstructured.Unstructured
 			for i := range count {
