@@ -46,7 +46,7 @@ var waits = map[State]string{
 	Untested:    "its test starts after those of other databases",
 	Testing:     "it is being tested",
 	TestFailed:  "it failed its test. See kubectl -n $namespace logs job/$test",
-	TestStuck:   "its test does not finish. See kubectl -n $namespace describe job/$test and that Job's pod",
+	TestStuck:   "its test does not finish. Check its Job and that Job's pod, starting with kubectl -n $namespace describe job/$test",
 	Queued:      "the database is waiting for its turn",
 	Updating:    "the database is restarting with it",
 	Overdue:     "the database has been restarting with it for more than 15 minutes",

@@ -81,6 +81,8 @@ func (s *stage) collect() []advice.Command {
 		// Placeholders in alerts.
 		"$namespace", s.Tenant, "$app", "shop", "$db", "shop-db", "$queue", "shop-queue", "$cache", "shop-cache",
 		"{{ $labels.node }}", "shop", "{{ $labels.container }}", "shop", "{{ $labels.pod }}", "shop",
+		// The Job that tests a new PostgreSQL image.
+		"job/$test", "job/shop",
 		// Placeholders in the output of doctor.
 		"KIND NAME", "tteam payments", "KIND/NAME", "tteam/payments", "tsrv NAME", "tsrv terdut",
 		"-n NS check-server NAME", "-n "+s.Platform+" check-server terdut",
