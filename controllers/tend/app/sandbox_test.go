@@ -11,8 +11,10 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/tools/events"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -22,13 +24,17 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 func newReconciler(c client.Client) *Reconciler {
+	mapper := meta.NewDefaultRESTMapper(nil)
+	mapper.Add(priorityKind, meta.RESTScopeRoot)
 	return &Reconciler{
-		Client: c, Live: c, Applier: &apply.Applier{Client: c, Live: c, Now: time.Now},
+		watches: optional.NewWatches(mapper, func(context.Context, schema.GroupVersionKind) error { return nil }),
+		Client:  c, Live: c, Applier: &apply.Applier{Client: c, Live: c, Now: time.Now},
 		Status: &status.Reporter{Client: c, Live: c, Recorder: &events.FakeRecorder{}, Now: time.Now},
 	}
 }
