@@ -30,11 +30,10 @@ func (p *plugin) convert() *cobra.Command {
 			"result differs from the original. It changes nothing in the cluster.\n" +
 			"The exit code is 2 if a function is lost. The Applications are still printed.",
 		Example: `  # Convert a chart with its production values
-  helm template shop ./chart -f production.yaml |
-    kubectl terdut convert -f - --team payments --owner payments@example.com >shop.yaml
+  helm template ./blog -f production.yaml | kubectl terdut convert -f - --team web --owner web@example.com >blog.yaml
 
   # Convert a live Deployment, for its adoption
-  kubectl terdut convert shop -n payments --team payments --owner payments@example.com >shop.yaml`,
+  kubectl terdut convert blog -n payments --team web --owner web@example.com >blog.yaml`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if in.IsSet() == (len(args) > 0) {
 				return errors.New("specify either a manifest with -f or -k, or the name of a live Deployment")

@@ -37,9 +37,15 @@ var interrupted = []struct {
 	{regexp.MustCompile(`test-alert shop -n \S+$`), `requested the alert`},
 }
 
+// blog is the Deployment that the examples of the convert command read, from a chart and from the cluster.
+const blog = `{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: TENANT, name: blog}, spec: {replicas: 0,
+	selector: {matchLabels: {app: blog}}, template: {metadata: {labels: {app: blog}},
+	spec: {containers: [{name: web, image: "example.com/blog:1"}]}}}}`
+
 // exampleObjects are the objects that the examples need in addition to the Application "shop". The quota prevents the
 // pods of one-off commands from being created, so those commands keep waiting.
 var exampleObjects = []string{
+	blog,
 	application("TENANT", "staging", "tier: development, database: {}"),
 	`{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutAlertSource, metadata: {namespace: TENANT, name: alertmanager},
 		spec: {teamRef: {name: payments}, name: alertmanager, kind: alertmanager}}`,
@@ -120,6 +126,9 @@ func newDesk(t *testing.T) *desk {
 		"overlays/production/kustomization.yaml": {Data: []byte("resources: [shop.yaml]")},
 		"fix.py":                                 {Data: []byte("print(1)")},
 		"fix.sql":                                {Data: []byte("select 1")},
+		"production.yaml":                        {Data: []byte("{}")},
+		"blog/Chart.yaml":                        {Data: []byte("{apiVersion: v2, name: blog, version: 1.0.0}")},
+		"blog/templates/blog.yaml":               {Data: []byte(strings.NewReplacer("TENANT", d.Tenant, "\t", " ").Replace(blog))},
 		"chart/Chart.yaml":                       {Data: []byte("{apiVersion: v2, name: terdut-server, version: 1.0.0}")},
 		"chart/values.yaml":                      {Data: []byte("database: {dsn: 'postgres://db/terdut'}")},
 	})).To(Succeed())
