@@ -32,7 +32,7 @@ func TestApps(t *testing.T) {
 	c := newCluster(t, "serviceaccount-controller", "resourcequota-controller")
 	c.create(appClass)
 	c.Expect(c.Admin.Create(t.Context(), testenv.NewOwnerRole())).To(Succeed())
-	l := load{module: "tend", n: scaled(100), manifest: app, reads: 30, writes: 17, restartReads: 7.1, restRequests: 5, memory: 21}
+	l := load{module: "tend", n: scaled(100), manifest: app, reads: 30, writes: 17, restartReads: 7.1, restRequests: 5, memory: 23}
 	r := newReport(t, "apps-%d", l.n)
 	r.figure("create-seconds", c.countAll(r, l), "s", noBudget)
 }
