@@ -18,7 +18,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
@@ -108,6 +110,7 @@ func (u upgrade) onlyListedChangesHappen() {
 
 // secondReconcileChangesNothing reconciles everything from what today's operator has stored.
 func (u upgrade) secondReconcileChangesNothing() {
+	u.awaitKeyAlerts()
 	children := u.current().Cluster.where(func(o *unstructured.Unstructured) bool {
 		return !slices.Contains(ourKinds, o.GetKind()) && o.GetDeletionTimestamp() == nil
 	})
@@ -116,4 +119,19 @@ func (u upgrade) secondReconcileChangesNothing() {
 	for key, before := range children {
 		u.Expect(difference(before, now[key], "spec", "data", "metadata.labels")).To(BeEmpty(), key)
 	}
+}
+
+// awaitKeyAlerts waits until each failed backup of generated keys has its alert. The operator renders that alert from
+// the stored status, so it appears one reconcile after the condition.
+func (u upgrade) awaitKeyAlerts() {
+	u.eventually(func(now *fixture, problem report) {
+		for key, o := range now.Cluster.ofKind("Application") {
+			app := &steward.Application{}
+			u.Expect(convert(o.Object["status"], &app.Status)).To(Succeed())
+			rule := now.Cluster["/registry/monitoring.coreos.com/prometheusrules/"+o.GetNamespace()+"/"+o.GetName()]
+			if rule != nil && backup.KeysHaveFailed(app) && !strings.Contains(fmt.Sprint(rule.Object["spec"]), "KeyBackupFailed") {
+				problem("%s has no alert for its failed key backup", key)
+			}
+		}
+	})
 }
