@@ -65,11 +65,12 @@ func (r *Reconciler) applyQuota(ctx context.Context, w *status.Writer, box sandb
 		failed = cmp.Or(failed, err)
 	}
 	put(box.Quota(box.Hard()))
-	put(box.ExtraQuota())
 	priorities, exceeded, err := r.priorityQuota(ctx, w, box)
 	put(priorities)
-	// Apply the LimitRange last, which usually gives Kubernetes the time to enforce the quotas before they are read.
+	// This write usually gives Kubernetes the time to enforce the quotas above before they are read.
 	failed = cmp.Or(failed, err, r.apply(ctx, w, box.App, v1alpha1.ConditionCapsEnforced, box.LimitRange()))
+	// The extra quota comes last, because it counts ephemeral storage only for pods that have the LimitRange's default.
+	put(box.ExtraQuota())
 	for _, quota := range applied {
 		live, waiting := r.readEnforced(ctx, quota)
 		exceeded = append(exceeded, box.QuotaWarnings(live)...)
