@@ -176,9 +176,9 @@ spec:
                 properties:
                   additionalDatabases:
                     description: |-
-                      additionalDatabases lists databases to create in addition to the default database, which is named app. They have
-                      the same owner and extensions, and are created before a migration starts. Removing a name from the list does not
-                      drop the database.
+                      additionalDatabases lists databases to create in addition to the service's database. They have the same owner
+                      and extensions, and are created before a migration starts. Removing a name from the list does not drop the
+                      database.
                     items:
                       description: |-
                         LogicalDatabaseName is the name of a database within PostgreSQL, such as job_queue. It consists of lower-case
@@ -312,6 +312,13 @@ spec:
                       highAvailability runs three database instances instead of one. Defaults to true in the critical tier, where it
                       cannot be turned off, and to false in the other tiers.
                     type: boolean
+                  importFrom:
+                    description: |-
+                      importFrom names a CloudNativePG Cluster in the same namespace. A new database starts as a replica of that
+                      Cluster, and takes over once its owner has demoted it. The operator never changes that Cluster.
+                    maxLength: 50
+                    pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                    type: string
                   locale:
                     description: |-
                       locale determines how text is sorted, and which letters have an upper and a lower case. It only applies when an
@@ -330,6 +337,18 @@ spec:
                     maximum: 5000
                     minimum: 100
                     type: integer
+                  name:
+                    description: |-
+                      name is the name of the service's database in PostgreSQL. It cannot change once the database has been ready.
+                      Defaults to the name in the existing database, or in the one that is restored if that belongs to an Application
+                      in the same namespace. Otherwise it defaults to app.
+                    maxLength: 63
+                    pattern: ^[A-Za-z0-9_][-A-Za-z0-9_.]*$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'the databases postgres, template0 and template1 belong
+                        to PostgreSQL: choose another name'
+                      rule: '!(self in [''postgres'', ''template0'', ''template1''])'
                   restore:
                     description: restore initializes a new database from a backup.
                       It does not change a database that already exists.
@@ -408,6 +427,17 @@ spec:
                     enum:
                     - postgres
                     type: string
+                  user:
+                    description: |-
+                      user is the role that owns the database, and that the service logs in as. It cannot change once the database has
+                      been ready. Defaults to name.
+                    maxLength: 63
+                    pattern: ^[A-Za-z0-9_][-A-Za-z0-9_.]*$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'the roles postgres and streaming_replica belong to
+                        CloudNativePG: choose another user'
+                      rule: '!(self in [''postgres'', ''streaming_replica''])'
                   version:
                     description: |-
                       version is the PostgreSQL major version. Defaults to the version of the existing database, or to CloudNativePG's
@@ -428,12 +458,20 @@ spec:
                     || has(self.storage) || has(self.highAvailability) || has(self.backup)
                     || has(self.deletionPolicy) || has(self.extensions) || has(self.restore)
                     || has(self.locale) || has(self.antiAffinity) || has(self.maxConnections)
-                    || has(self.additionalDatabases))'
+                    || has(self.additionalDatabases) || has(self.name) || has(self.user)
+                    || has(self.importFrom))'
                 - message: storage cannot shrink. Keep the current size, or move the
                     data into a new database
                   rule: 'has(self.secretRef) || has(oldSelf.secretRef) || quantity(has(self.storage)
                     ? self.storage : ''10Gi'').compareTo(quantity(has(oldSelf.storage)
                     ? oldSelf.storage : ''10Gi'')) >= 0'
+                - message: importFrom and restore cannot both be set, because each
+                    selects the data of a new database. Remove one of them
+                  rule: '!has(self.importFrom) || !has(self.restore)'
+                - message: additionalDatabases must not repeat name. Remove it from
+                    the list
+                  rule: '!has(self.name) || !has(self.additionalDatabases) || !(self.name
+                    in self.additionalDatabases)'
               jobs:
                 description: |-
                   jobs are commands that run on a schedule, each as its own CronJob. A job inherits the workload's container and
@@ -5483,6 +5521,11 @@ spec:
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
+                  name:
+                    description: name is the name of the service's database. It is
+                      omitted if both it and the user are named app.
+                    maxLength: 1024
+                    type: string
                   previousArchive:
                     description: |-
                       previousArchive is the most recent folder that the database used before the current archive and that contained a
@@ -5528,6 +5571,11 @@ spec:
                     - message: backup and time cannot both be set, because each selects
                         the point to restore to. Remove one of them
                       rule: '!has(self.backup) || !has(self.time)'
+                  user:
+                    description: user is the role that owns the service's database.
+                      It is omitted together with name.
+                    maxLength: 1024
+                    type: string
                   version:
                     description: version is the PostgreSQL major version of the database's
                       data.

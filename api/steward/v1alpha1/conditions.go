@@ -95,8 +95,14 @@ const (
 	ReasonRestartRequired = "RestartRequired"
 	// ReasonRestoreFailed means that the database or the volume cannot be restored from its backup.
 	ReasonRestoreFailed = "RestoreFailed"
-	// ReasonRestoreIgnored means that a restore field has no effect, because the database or volume already exists and
-	// contains other data. The service keeps using its current data.
+	// ReasonWrongDatabase means that restored data, or the source of an import, lacks the database or the owner that the
+	// spec names.
+	ReasonWrongDatabase = "WrongDatabase"
+	// ReasonWaitingForDemotion means that an imported database has caught up with its source, whose owner can now
+	// demote it.
+	ReasonWaitingForDemotion = "WaitingForDemotion"
+	// ReasonRestoreIgnored means that restore or importFrom has no effect, because the database or volume already exists
+	// and contains other data. The service keeps using its current data.
 	ReasonRestoreIgnored = "RestoreIgnored"
 	// ReasonArchiveIncomplete means that a restore drill did not reach the last WAL file that the database had
 	// archived.

@@ -298,12 +298,18 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: highAvailability
       type:
         scalar: boolean
+    - name: importFrom
+      type:
+        scalar: string
     - name: locale
       type:
         scalar: string
     - name: maxConnections
       type:
         scalar: numeric
+    - name: name
+      type:
+        scalar: string
     - name: restore
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Restore
@@ -320,6 +326,9 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         scalar: string
       default: postgres
+    - name: user
+      type:
+        scalar: string
     - name: version
       type:
         scalar: untyped
@@ -352,12 +361,18 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: maxConnections
       type:
         scalar: numeric
+    - name: name
+      type:
+        scalar: string
     - name: previousArchive
       type:
         scalar: string
     - name: restored
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Restore
+    - name: user
+      type:
+        scalar: string
     - name: version
       type:
         scalar: numeric

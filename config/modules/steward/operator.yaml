@@ -26,6 +26,7 @@ rules:
     resources:
     - configmaps
     - persistentvolumeclaims
+    - secrets
     - serviceaccounts
     - services
     verbs:
@@ -56,16 +57,6 @@ rules:
     - pods/eviction
     verbs:
     - create
-  - apiGroups:
-    - ""
-    resources:
-    - secrets
-    verbs:
-    - create
-    - get
-    - list
-    - patch
-    - watch
   - apiGroups:
     - apiextensions.k8s.io
     resourceNames:

@@ -153,6 +153,7 @@ func (p *pass) execute(ctx context.Context, choice *rollout.Choice, steps []deci
 func (p *pass) followUp(ctx context.Context, choice *rollout.Choice, results child.Results) {
 	p.collect(monitoring.MonitorRetained(ctx, p.reader, p.w, p.applier, p.app, p.snap))
 	p.collect(database.GrowDisks(ctx, p.w, p.app, p.snap, &p.facts.Database))
+	p.collect(database.ReplaceLogin(ctx, p.w, &p.facts.Database))
 	p.collect(cutover.WakeForRollback(ctx, p.w, p.app, p.snap, choice))
 	p.collect(cutover.Advance(ctx, p.w, p.app, p.snap, &p.facts.Cutover))
 	p.collect(route.Tighten(ctx, p.w, p.app, p.snap, &p.facts.Route, results))

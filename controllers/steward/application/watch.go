@@ -121,7 +121,10 @@ func (r *Reconciler) watch(
 	}
 	o := live.NewObject(kind)
 	if kind == kinds.Cluster || kind == kinds.Job {
-		if err := watchCached(drill.Owner); err != nil {
+		drillsAndImports := func(ctx context.Context, o client.Object) []reconcile.Request {
+			return append(drill.Owner(ctx, o), r.applicationsUsing(kind)(ctx, o)...)
+		}
+		if err := watchCached(drillsAndImports); err != nil {
 			return err
 		}
 	}
@@ -181,7 +184,7 @@ func (r *Reconciler) applicationsSharingData(ctx context.Context, o client.Objec
 	return requests
 }
 
-// applicationsUsing returns a function that maps a Secret or ConfigMap to the Applications that refer to it.
+// applicationsUsing returns a function that maps a Secret, ConfigMap or Cluster to the Applications that refer to it.
 func (r *Reconciler) applicationsUsing(kind *kinds.Kind) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		if kind == kinds.Secret && o.GetName() == r.Site.VolumeBackupSecret {

@@ -11,6 +11,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
@@ -29,6 +30,8 @@ const (
 	// AnnotationFenced is the annotation that lists the fenced instances of a Cluster. CloudNativePG keeps PostgreSQL
 	// stopped in those instances.
 	AnnotationFenced = "cnpg.io/fencedInstances"
+	// AnnotationUnchecked marks a restored Cluster whose data has not been checked yet. Nothing may use such a Cluster.
+	AnnotationUnchecked = v1alpha1.Domain + "/unchecked"
 	// PostgresUser is the user ID that CloudNativePG's PostgreSQL images run as.
 	PostgresUser = 26
 )
@@ -85,13 +88,18 @@ type ClusterSpec struct {
 	Probes               struct {
 		Startup struct {
 			Type string `json:"type"`
-		} `json:"startup"`
+		} `json:"startup,omitzero"`
+		Readiness struct {
+			Type       string `json:"type"`
+			MaximumLag string `json:"maximumLag"`
+		} `json:"readiness,omitzero"`
 	} `json:"probes,omitzero"`
 	Plugins []Plugin `json:"plugins,omitempty"`
-	// Bootstrap specifies whether a new Cluster starts with an empty database or restores a backup.
+	// Bootstrap specifies whether a new Cluster starts with an empty database, restores a backup or clones a Cluster.
 	Bootstrap bootstrap `json:"bootstrap,omitzero"`
+	Replica   Replica   `json:"replica,omitzero"`
 	// ExternalClusters lists other databases that the Cluster refers to. The operator uses one entry to name the
-	// archive that a restore reads.
+	// archive that a restore reads, or the source of an import.
 	ExternalClusters []externalCluster `json:"externalClusters,omitempty"`
 	// ServiceAccountName is the ServiceAccount of the instances, and is immutable. If it is empty, CloudNativePG
 	// creates a ServiceAccount with the same name as the Cluster.
@@ -132,8 +140,9 @@ type imageExtension struct {
 	Image corev1.ImageVolumeSource `json:"image"`
 }
 
-// InitDB contains the locale settings with which CloudNativePG creates an empty database.
+// InitDB contains the settings with which CloudNativePG creates an empty database.
 type InitDB struct {
+	Login   `json:",inline"`
 	Collate string `json:"localeCollate"`
 	CType   string `json:"localeCType"`
 }

@@ -62,6 +62,11 @@ type ClusterStatus struct {
 		Image        string `json:"image"`
 		MajorVersion int    `json:"majorVersion"`
 	} `json:"pgDataImageInfo"`
+	Certificates Certificates `json:"certificates"`
+	// DemotionToken is set once the Cluster has been demoted to a replica.
+	DemotionToken string `json:"demotionToken"`
+	// LastPromotionToken is the token with which the Cluster was last promoted.
+	LastPromotionToken string `json:"lastPromotionToken"`
 }
 
 // IsDown reports whether a Cluster is hibernated, or has instances but none that is ready. The Ready condition does not
@@ -99,9 +104,20 @@ func HasStarted(cluster *Cluster) bool {
 	return cluster != nil && (cluster.Status.CurrentPrimary != "" || meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"))
 }
 
-// IsComplete reports whether a Cluster is Ready, is not hibernated, and has as many ready instances as its spec
+// IsUnchecked reports whether a Cluster, which may be nil, has [AnnotationUnchecked].
+func IsUnchecked(cluster *Cluster) bool {
+	return cluster != nil && cluster.Annotations[AnnotationUnchecked] != ""
+}
+
+// IsHeldBack reports whether a Cluster, which may be nil, must not be used even if it is healthy.
+func IsHeldBack(cluster *Cluster) bool { return IsUnchecked(cluster) || IsReplica(cluster) }
+
+// IsComplete reports whether a Cluster may be used, and all of its instances are ready.
+func IsComplete(cluster *Cluster) bool { return InstancesAreReady(cluster) && !IsHeldBack(cluster) }
+
+// InstancesAreReady reports whether a Cluster is Ready, is not hibernated, and has as many ready instances as its spec
 // requests.
-func IsComplete(cluster *Cluster) bool {
+func InstancesAreReady(cluster *Cluster) bool {
 	status := &cluster.Status
 	lacksInstances := status.Instances > 0 && status.ReadyInstances < int(cluster.Spec.Instances)
 	return meta.IsStatusConditionTrue(status.Conditions, "Ready") && !status.IsDown() && !lacksInstances
@@ -120,7 +136,8 @@ func IsChanging(cluster *Cluster) bool {
 // to be ready.
 func AcceptsWrites(cluster *Cluster) bool {
 	status := &cluster.Status
-	return status.PrimaryIsReady() && !status.ChangesPrimary() && !restartPhases.Has(status.Phase) && !LacksStandby(cluster)
+	isStable := status.PrimaryIsReady() && !status.ChangesPrimary() && !restartPhases.Has(status.Phase)
+	return isStable && !LacksStandby(cluster) && !IsHeldBack(cluster)
 }
 
 // LacksStandby reports whether the primary is ready but its commits are blocked, because synchronous replication is

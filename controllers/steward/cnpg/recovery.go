@@ -11,6 +11,7 @@ const restoreSourceName = "restored-archive"
 
 type bootstrap struct {
 	Recovery struct {
+		Login  `json:",inline"`
 		Source string `json:"source"`
 		Target struct {
 			Time string `json:"targetTime,omitempty"`
@@ -20,12 +21,17 @@ type bootstrap struct {
 			Immediate bool   `json:"targetImmediate,omitempty"`
 		} `json:"recoveryTarget,omitzero"`
 	} `json:"recovery,omitzero"`
+	Clone struct {
+		Login  `json:",inline"`
+		Source string `json:"source"`
+	} `json:"pg_basebackup,omitzero"`
 	InitDB InitDB `json:"initdb,omitzero"`
 }
 
 type externalCluster struct {
-	Name   string       `json:"name"`
-	Plugin sourcePlugin `json:"plugin"`
+	Name       string       `json:"name"`
+	Plugin     sourcePlugin `json:"plugin,omitzero"`
+	Connection `json:",inline"`
 }
 
 type sourcePlugin struct {

@@ -5,7 +5,6 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -42,8 +41,5 @@ func MissingData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		return problem
 	}
 	volume := cmp.Or(LostVolume(app, snap), UnsharedClaim(app, snap), VolumeRestoreProblem(app, snap))
-	if DatabaseSource(app, snap) != nil && !cnpg.HasStarted(snap.Database) {
-		return cmp.Or(volume, spec.Progressing("the database to be restored"))
-	}
-	return cmp.Or(LostDatabase(app, snap), volume)
+	return cmp.Or(LostDatabase(app, snap), volume, unusableDatabase(app, snap))
 }

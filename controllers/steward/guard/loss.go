@@ -7,6 +7,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -37,7 +38,7 @@ func ProtectedData(app *v1alpha1.Application, snap *live.Snapshot) []v1alpha1.Pr
 		}
 	}
 	claim := snap.Claims[spec.Volume(app).Name]
-	add(spec.Database(app), cnpg.HasStarted(snap.Database))
+	add(spec.Database(app), cnpg.HasStarted(snap.Database) && !cnpg.IsImporting(snap.Database))
 	add(spec.Volume(app), claim != nil && claim.Status.Phase == corev1.ClaimBound && !RestoresVolume(app, snap))
 	return list
 }
@@ -132,6 +133,11 @@ func lostUID(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService,
 // allows the operator to create an empty database or volume in place of a missing one.
 func startEmptyUIDs(app *v1alpha1.Application) []string {
 	return strings.Fields(strings.ReplaceAll(app.Annotations[v1alpha1.AnnotationStartEmpty], ",", " "))
+}
+
+// AcceptsEmpty reports whether the start-empty annotation names a Cluster, so that its data is used without a check.
+func AcceptsEmpty(app *v1alpha1.Application, cluster types.UID) bool {
+	return slices.Contains(startEmptyUIDs(app), string(cluster))
 }
 
 // dataLost builds the DataLost problem for a database or volume. The advice parameter is a sentence that tells the

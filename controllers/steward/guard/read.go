@@ -23,8 +23,11 @@ import (
 const clockSkew = 10 * time.Second
 
 // Read looks for signs that a backup tool is restoring the namespace, and stores them in snap.Saved. It reads from the
-// cluster only if the operator may be about to create a data service or a Secret.
+// cluster only if the operator may be about to create a data service or a Secret. It also sets snap.UncheckedDatabase.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if err := readUnchecked(ctx, reader, app, snap); err != nil {
+		return err
+	}
 	isMissing := func(data spec.DataService) bool {
 		return data.Managed && snap.Objects[data.Ref] == nil && !isProtected(app, data)
 	}

@@ -32,10 +32,15 @@ func UsingSource(ref kinds.Ref) client.ListOption {
 	return client.MatchingFields{BySource: ref.String()}
 }
 
-// SourcesOf is the index function for [BySource]. It returns the Secrets and ConfigMaps that an Application refers to.
+// SourcesOf is the index function for [BySource]. It returns the Secrets and ConfigMaps that an Application refers to,
+// and the Cluster that it imports.
 func SourcesOf(o client.Object) (refs []string) {
-	for _, ref := range spec.Sources(o.(*v1alpha1.Application)) {
+	app := o.(*v1alpha1.Application)
+	for _, ref := range spec.Sources(app) {
 		refs = append(refs, ref.String())
+	}
+	if source := spec.ImportFrom(app); source != "" {
+		refs = append(refs, kinds.Cluster.Named(source).String())
 	}
 	return refs
 }

@@ -110,6 +110,9 @@ type Snapshot struct {
 	// Versions contains the version and metadata of each Secret and ConfigMap that was read.
 	Versions map[kinds.Ref]*SourceVersion
 
+	// UncheckedDatabase is the name of a restored Cluster that the Application uses and whose data has not been checked
+	// yet, or "" if there is none.
+	UncheckedDatabase string
 	// Settled is true if the snapshot simulates the final state for `kubectl terdut plan`, in which all rollouts are
 	// assumed to be complete.
 	Settled bool

@@ -216,10 +216,14 @@ func hasNoCacheStorage(app *v1alpha1.Application) bool {
 	return app.Spec.Cache == nil || app.Spec.Cache.Storage == ""
 }
 
-// origin returns a note that describes the initial data of a new CloudNativePG Cluster: it either starts empty or is
-// restored from a backup.
+// origin returns a note that describes the initial data of a new CloudNativePG Cluster: it starts empty, is restored
+// from a backup or is imported.
 func origin(cluster *unstructured.Unstructured) string {
-	restore := apply.As[cnpg.Cluster](cluster).Spec.RestoredFrom()
+	clusterSpec := apply.As[cnpg.Cluster](cluster).Spec
+	if source := clusterSpec.ImportedFrom(); source != "" {
+		return "it starts as a replica of Cluster " + source + ", which keeps serving until its owner demotes it"
+	}
+	restore := clusterSpec.RestoredFrom()
 	if restore == nil {
 		return "it starts empty"
 	}

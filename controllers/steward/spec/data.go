@@ -19,14 +19,9 @@ const (
 	AMQPPort           = 5672
 )
 
-const (
-	// FailoverInstances is the number of cache servers in a highly available cache. The cache has the same number of
-	// Sentinels.
-	FailoverInstances = 3
-	// OwnDatabase is the name of the PostgreSQL database that CloudNativePG creates in a new Cluster. It is also the
-	// name of the role that owns this database.
-	OwnDatabase = "app"
-)
+// FailoverInstances is the number of cache servers in a highly available cache. The cache has the same number of
+// Sentinels.
+const FailoverInstances = 3
 
 // DataService describes the database, cache, queue or volume of an Application, as configured in its spec.
 type DataService struct {
@@ -170,6 +165,14 @@ func DatabaseStorage(database *v1alpha1.Database) string {
 		return "10Gi"
 	}
 	return database.Storage
+}
+
+// ImportFrom returns the name of the Cluster in spec.database.importFrom, or "" if there is none.
+func ImportFrom(app *v1alpha1.Application) string {
+	if app.Spec.Database == nil {
+		return ""
+	}
+	return app.Spec.Database.ImportFrom
 }
 
 // Persistent returns the data services that can store data and outlive the Application: the database, the queue, the

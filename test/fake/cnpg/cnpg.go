@@ -57,7 +57,29 @@ type Cluster struct {
 		ExternalClusters []struct {
 			Plugin Plugin `json:"plugin"`
 		} `json:"externalClusters"`
+		Bootstrap map[string]Login `json:"bootstrap"`
+		Replica   struct {
+			Enabled bool   `json:"enabled"`
+			Source  string `json:"source"`
+			Token   string `json:"promotionToken"`
+		} `json:"replica"`
 	} `json:"spec"`
+}
+
+// Login names the database, the owner and the external cluster of a bootstrap method.
+type Login struct {
+	Database string `json:"database"`
+	Owner    string `json:"owner"`
+	Source   string `json:"source"`
+}
+
+// Login returns the names in the Cluster's credentials Secret.
+func (c *Cluster) Login() Login {
+	bootstrap := c.Spec.Bootstrap
+	login := cmp.Or(bootstrap["recovery"], bootstrap["pg_basebackup"], bootstrap["initdb"])
+	login.Database = cmp.Or(login.Database, "app")
+	login.Owner = cmp.Or(login.Owner, login.Database)
+	return login
 }
 
 // Plugin is the configuration of a CloudNativePG plugin that writes to or reads from a backup archive.
@@ -81,6 +103,9 @@ type Status struct {
 	TargetPrimary   string              `json:"targetPrimary"`
 	Image           string              `json:"image"`
 	Data            ImageInfo           `json:"pgDataImageInfo"`
+	// DemotionToken is set for a replica that was not created as one, and LastPromotionToken for a promoted replica.
+	DemotionToken      string `json:"demotionToken,omitempty"`
+	LastPromotionToken string `json:"lastPromotionToken,omitempty"`
 }
 
 // ImageInfo identifies the PostgreSQL image that last ran on a Cluster's data directory.
@@ -139,6 +164,10 @@ func (c *Cluster) Healthy() *Status {
 		Phase: "Cluster in healthy state", Instances: c.Spec.Instances,
 		CurrentPrimary: c.instance(1), TargetPrimary: c.instance(1), Image: data.Image, Data: data,
 	}
+	status.LastPromotionToken = c.Spec.Replica.Token
+	if c.Spec.Replica.Enabled && c.Spec.Replica.Source != c.Spec.Bootstrap["pg_basebackup"].Source {
+		status.DemotionToken = "token-of-" + c.Name
+	}
 	setTrue := func(condition, reason string) {
 		status.Conditions = append(status.Conditions, metav1.Condition{
 			Type: condition, Status: metav1.ConditionTrue, Reason: reason, LastTransitionTime: c.CreationTimestamp,
@@ -182,7 +211,10 @@ func (c *Cluster) image() ImageInfo {
 // and the PersistentVolumeClaim of the first instance. Pass false for hasData to simulate a Cluster that fails to
 // initialize that claim.
 func (c *Cluster) Children(hasData bool) []client.Object {
-	children := []client.Object{c.secret("-app", "app", "app")}
+	var children []client.Object
+	if login := c.Login(); !c.Spec.Replica.Enabled {
+		children = append(children, c.secret("-app", login.Owner, login.Database))
+	}
 	if c.Spec.EnableSuperuserAccess {
 		children = append(children, c.secret("-superuser", "postgres", "*"))
 	}

@@ -55,6 +55,9 @@ spec:
                   type: object
                   properties:
                     parameters: {type: object, additionalProperties: {type: string}}
+                    shared_preload_libraries: {type: array, items: {type: string}}
+                    pg_hba: {type: array, items: {type: string}}
+                    pg_ident: {type: array, items: {type: string}}
                     synchronous:
                       type: object
                       required: [method, number]
@@ -96,6 +99,22 @@ spec:
                       type: object
                       properties:
                         type: {type: string, enum: [pg_isready, streaming, query]}
+                    readiness:
+                      type: object
+                      properties:
+                        type: {type: string, enum: [pg_isready, streaming, query]}
+                        maximumLag: {x-kubernetes-int-or-string: true}
+                replica:
+                  type: object
+                  required: [source]
+                  properties:
+                    enabled: {type: boolean}
+                    source: {type: string}
+                    promotionToken: {type: string}
+                tablespaces: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+                postgresUID: {type: integer}
+                postgresGID: {type: integer}
+                imagePullSecrets: {type: array, items: {type: object, required: [name], properties: {name: {type: string}}}}
                 plugins:
                   type: array
                   items: &plugin
@@ -114,6 +133,10 @@ spec:
                     properties:
                       name: {type: string}
                       plugin: *plugin
+                      connectionParameters: {type: object, additionalProperties: {type: string}}
+                      sslKey: &key {type: object, required: [key], properties: {name: {type: string}, key: {type: string}}}
+                      sslCert: *key
+                      sslRootCert: *key
                 bootstrap:
                   type: object
                   properties:
@@ -196,5 +219,7 @@ spec:
                   properties:
                     image: {type: string}
                     majorVersion: {type: integer}
-                certificates: {type: object, properties: {serverCASecret: {type: string}}}
+                certificates: {type: object, properties: {serverCASecret: {type: string}, replicationTLSSecret: {type: string}}}
+                demotionToken: {type: string}
+                lastPromotionToken: {type: string}
                 selector: {type: string}

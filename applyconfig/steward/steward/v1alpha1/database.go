@@ -18,6 +18,13 @@ type DatabaseApplyConfiguration struct {
 	// change from a managed database to secretRef or back, all pods stop before the new pods start. The managed
 	// database is retained.
 	SecretRef *SecretRefApplyConfiguration `json:"secretRef,omitempty"`
+	// name is the name of the service's database in PostgreSQL. It cannot change once the database has been ready.
+	// Defaults to the name in the existing database, or in the one that is restored if that belongs to an Application
+	// in the same namespace. Otherwise it defaults to app.
+	Name *string `json:"name,omitempty"`
+	// user is the role that owns the database, and that the service logs in as. It cannot change once the database has
+	// been ready. Defaults to name.
+	User *string `json:"user,omitempty"`
 	// version is the PostgreSQL major version. Defaults to the version of the existing database, or to CloudNativePG's
 	// default for a new database. Raising it starts a major upgrade, and the database is stopped until the upgrade has
 	// finished.
@@ -45,12 +52,15 @@ type DatabaseApplyConfiguration struct {
 	// extensions lists the PostgreSQL extensions to install. They are installed before a migration starts. Removing an
 	// extension from the list does not drop it.
 	Extensions []stewardv1alpha1.Extension `json:"extensions,omitempty"`
-	// additionalDatabases lists databases to create in addition to the default database, which is named app. They have
-	// the same owner and extensions, and are created before a migration starts. Removing a name from the list does not
-	// drop the database.
+	// additionalDatabases lists databases to create in addition to the service's database. They have the same owner
+	// and extensions, and are created before a migration starts. Removing a name from the list does not drop the
+	// database.
 	AdditionalDatabases []stewardv1alpha1.LogicalDatabaseName `json:"additionalDatabases,omitempty"`
 	// restore initializes a new database from a backup. It does not change a database that already exists.
 	Restore *RestoreApplyConfiguration `json:"restore,omitempty"`
+	// importFrom names a CloudNativePG Cluster in the same namespace. A new database starts as a replica of that
+	// Cluster, and takes over once its owner has demoted it. The operator never changes that Cluster.
+	ImportFrom *string `json:"importFrom,omitempty"`
 	// deletionPolicy determines whether the database is kept or deleted when you remove this block or delete the
 	// Application. Defaults to Retain.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
@@ -75,6 +85,22 @@ func (b *DatabaseApplyConfiguration) WithType(value string) *DatabaseApplyConfig
 // If called multiple times, the SecretRef field is set to the value of the last call.
 func (b *DatabaseApplyConfiguration) WithSecretRef(value *SecretRefApplyConfiguration) *DatabaseApplyConfiguration {
 	b.SecretRef = value
+	return b
+}
+
+// WithName sets the Name field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Name field is set to the value of the last call.
+func (b *DatabaseApplyConfiguration) WithName(value string) *DatabaseApplyConfiguration {
+	b.Name = &value
+	return b
+}
+
+// WithUser sets the User field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the User field is set to the value of the last call.
+func (b *DatabaseApplyConfiguration) WithUser(value string) *DatabaseApplyConfiguration {
+	b.User = &value
 	return b
 }
 
@@ -167,6 +193,14 @@ func (b *DatabaseApplyConfiguration) WithAdditionalDatabases(values ...stewardv1
 // If called multiple times, the Restore field is set to the value of the last call.
 func (b *DatabaseApplyConfiguration) WithRestore(value *RestoreApplyConfiguration) *DatabaseApplyConfiguration {
 	b.Restore = value
+	return b
+}
+
+// WithImportFrom sets the ImportFrom field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ImportFrom field is set to the value of the last call.
+func (b *DatabaseApplyConfiguration) WithImportFrom(value string) *DatabaseApplyConfiguration {
+	b.ImportFrom = &value
 	return b
 }
 

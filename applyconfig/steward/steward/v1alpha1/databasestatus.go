@@ -20,6 +20,10 @@ type DatabaseStatusApplyConfiguration struct {
 	// previousArchive is the most recent folder that the database used before the current archive and that contained a
 	// backup.
 	PreviousArchive *string `json:"previousArchive,omitempty"`
+	// name is the name of the service's database. It is omitted if both it and the user are named app.
+	Name *string `json:"name,omitempty"`
+	// user is the role that owns the service's database. It is omitted together with name.
+	User *string `json:"user,omitempty"`
 	// version is the PostgreSQL major version of the database's data.
 	Version *int32 `json:"version,omitempty"`
 	// image is the PostgreSQL image that the database's primary runs. A restore of this archive uses the same image.
@@ -65,6 +69,22 @@ func (b *DatabaseStatusApplyConfiguration) WithArchiveVersion(value int32) *Data
 // If called multiple times, the PreviousArchive field is set to the value of the last call.
 func (b *DatabaseStatusApplyConfiguration) WithPreviousArchive(value string) *DatabaseStatusApplyConfiguration {
 	b.PreviousArchive = &value
+	return b
+}
+
+// WithName sets the Name field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Name field is set to the value of the last call.
+func (b *DatabaseStatusApplyConfiguration) WithName(value string) *DatabaseStatusApplyConfiguration {
+	b.Name = &value
+	return b
+}
+
+// WithUser sets the User field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the User field is set to the value of the last call.
+func (b *DatabaseStatusApplyConfiguration) WithUser(value string) *DatabaseStatusApplyConfiguration {
+	b.User = &value
 	return b
 }
 

@@ -49,6 +49,9 @@ func newCopy(original *steward.Application, name string, at moment) *steward.App
 	archive := original.Status.Database
 	database := original.Spec.Database.DeepCopy()
 	database.Restore = &steward.Restore{Archive: archive.Archive, Time: at.String()}
+	database.ImportFrom = ""
+	database.Name = cmp.Or(archive.Name, database.Name)
+	database.User = cmp.Or(archive.User, database.User)
 	database.MaxConnections = max(database.MaxConnections, archive.MaxConnections)
 	if version := cmp.Or(archive.ArchiveVersion, archive.Version); version != 0 {
 		database.Version = strconv.Itoa(int(version))
@@ -90,6 +93,9 @@ func promote(app, original *steward.Application) {
 	before := app.Spec.Database
 	database := wanted.Database
 	database.Restore = before.Restore
+	database.ImportFrom = ""
+	database.Name = before.Name
+	database.User = before.User
 	database.Version = before.Version
 	database.Locale = ""
 	database.DeletionPolicy = steward.RetentionRetain

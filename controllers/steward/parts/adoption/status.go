@@ -47,7 +47,10 @@ func AwaitsNewPods(app *v1alpha1.Application, snap *live.Snapshot, res *child.Re
 func adviceForData(ref kinds.Ref) string {
 	const instead = "It may hold data, so keep it. To use it, %s. Otherwise choose another name for this Application"
 	switch ref.Kind {
-	case kinds.Cluster, kinds.RabbitmqCluster, kinds.RedisFailover:
+	case kinds.Cluster:
+		return fmt.Sprintf(instead, "name its credentials in spec.database.secretRef, or import it into a second "+
+			"Application as described in docs/services/import-database.md")
+	case kinds.RabbitmqCluster, kinds.RedisFailover:
 		return fmt.Sprintf(instead, "put its credentials into a Secret, and name that in the block's secretRef")
 	case kinds.Claim:
 		return fmt.Sprintf(instead, "list it in spec.workload.mounts")

@@ -50,3 +50,12 @@ func GrowDisks(ctx context.Context, w *status.Writer, app *v1alpha1.Application,
 	}
 	return nil
 }
+
+// ReplaceLogin deletes the generated credentials Secret of a restored database whose names have been corrected, so that
+// CloudNativePG generates one for the new names. Nothing has used the old password yet.
+func ReplaceLogin(ctx context.Context, w *status.Writer, facts *Facts) error {
+	if facts.Check.StaleLogin == nil {
+		return nil
+	}
+	return apply.Delete(ctx, w.Client, facts.Check.StaleLogin)
+}

@@ -149,6 +149,9 @@ func Summary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.DatabaseS
 		if !cnpg.IsUpgrading(cluster) {
 			summary.Image = staging.RunningImage(cluster)
 		}
+		names := cluster.Spec.Names().WithoutDefaults()
+		summary.Name = names.Database
+		summary.User = names.Owner
 		summary.Version = int32(cluster.Status.Data.MajorVersion)
 		summary.Restored = cmp.Or(cluster.Spec.RestoredFrom(), summary.Restored)
 	}

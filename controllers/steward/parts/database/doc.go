@@ -1,5 +1,5 @@
 // Package database manages the PostgreSQL database of an Application, which runs as a CloudNativePG Cluster. It covers
-// standbys, WAL archiving, restores and major upgrades. Package backup schedules the backups.
+// standbys, WAL archiving, restores, imports and major upgrades. Package backup schedules the backups.
 //
 // Start with [Render], which builds the Cluster from the state that [Read] has collected, and [Status], which computes
 // the DatabaseReady condition. The package uses these terms:
@@ -19,3 +19,4 @@ package database
 // +kubebuilder:rbac:groups=batch,resources=jobs,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups="",resources=persistentvolumeclaims,verbs=list;patch
 // +kubebuilder:rbac:groups="",resources=nodes,verbs=list
+// +kubebuilder:rbac:groups="",resources=secrets,verbs=delete

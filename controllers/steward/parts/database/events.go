@@ -20,7 +20,13 @@ func cause(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired
 		if source := guard.DatabaseSource(app, snap); source != nil {
 			return "start of the restore from " + describeSource(source)
 		}
+		if source := spec.ImportFrom(app); source != "" {
+			return "start of the import from Cluster " + source
+		}
 		return "new, empty database"
+	}
+	if desired.Replica.Token != snap.Database.Spec.Replica.Token && desired.Replica.Token != "" {
+		return fmt.Sprintf("promotion, because Cluster %s was demoted", desired.ImportedFrom())
 	}
 	upgrade := PendingUpgrade(app, snap, facts)
 	if upgrade == nil {

@@ -30,10 +30,14 @@ type Pin struct {
 }
 
 // recordedImage returns the image in the Application's status if a lost database is restored from its own archive.
-// That image may come from a registry mirror, and its collations match the data.
-func recordedImage(app *v1alpha1.Application, snap *live.Snapshot) string {
+// That image may come from a registry mirror, and its collations match the data. A copy of an imported database gets
+// its original's image, which has the libraries that the imported settings load.
+func recordedImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	restore := guard.DatabaseSource(app, snap)
 	last := app.Status.Database
+	if facts.Origin != nil && facts.Origin.Settings != "" {
+		last = facts.Origin.Status
+	}
 	if restore == nil || last == nil || last.Archive != restore.Archive {
 		return ""
 	}
@@ -69,7 +73,9 @@ func chooseImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (
 	source := &snap.ClusterOrEmpty().Spec
 	data := snap.ClusterOrEmpty().Status.Data
 	upgrade := PendingUpgrade(app, snap, facts)
-	switch recorded := recordedImage(app, snap); {
+	switch recorded := recordedImage(app, snap, facts); {
+	case snap.Database == nil && facts.Source != nil:
+		return staging.RunningImage(facts.Source.Cluster), cnpg.CatalogRef{}
 	case facts.Pin.Image != "":
 		return facts.Pin.Image, cnpg.CatalogRef{}
 	case snap.Database == nil && recorded != "":

@@ -43,6 +43,11 @@ type Facts struct {
 	// Upgrade describes a major upgrade that has not started yet. It is filled in only while the Application requests a
 	// newer PostgreSQL major version than the Cluster has.
 	Upgrade UpgradeFacts
+	// Origin is nil unless the Cluster is about to be restored, and Source is nil unless the source of an import exists.
+	Origin *Origin
+	Source *Source
+	// Check is the state of the Job that checks restored data, or the source of an import.
+	Check Check
 	// Pin is the first image of a database that has not started yet.
 	Pin Pin
 	// LimitRanges contains the namespace's resource limits. It is filled in only while the database needs a Job.
@@ -59,34 +64,27 @@ type Facts struct {
 // Read loads the cluster state that the database needs into facts. It also updates snap with the backup ObjectStore to
 // use, and whether that ObjectStore exists.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
-	if err := readLogicalDatabases(ctx, reader, app, snap, facts); err != nil {
-		return err
+	for _, read := range []func() error{
+		func() error { return readLogicalDatabases(ctx, reader, app, snap, facts) },
+		func() error { return readNodes(ctx, reader, app, snap, facts) },
+		func() error { return readOrigin(ctx, reader, app, snap, facts) },
+		func() error { return readSource(ctx, reader, app, snap, facts) },
+		func() error { return readPin(ctx, reader, app, snap, facts) },
+		func() error { return readUpgrade(ctx, reader, app, snap, facts) },
+		func() error { return keepBackupStore(ctx, reader, app, snap) },
+		func() error { return readBackupStore(ctx, reader, app, snap) },
+		func() error { return readStores(ctx, reader, app, snap, &facts.Stores) },
+		// Whether a source is checked depends on the backup store.
+		func() error { return readCheck(ctx, reader, app, snap, facts) },
+		func() error { return readDisks(ctx, reader, app, snap, facts) },
+		func() error { return readGivenUp(ctx, reader, app, snap, facts) },
+		func() error { return readFailedBootstrap(ctx, reader, app, snap, facts) },
+	} {
+		if err := read(); err != nil {
+			return err
+		}
 	}
-	if err := readNodes(ctx, reader, app, snap, facts); err != nil {
-		return err
-	}
-	if err := readPin(ctx, reader, app, snap, facts); err != nil {
-		return err
-	}
-	if err := readUpgrade(ctx, reader, app, snap, facts); err != nil {
-		return err
-	}
-	if err := keepBackupStore(ctx, reader, app, snap); err != nil {
-		return err
-	}
-	if err := readBackupStore(ctx, reader, app, snap); err != nil {
-		return err
-	}
-	if err := readStores(ctx, reader, app, snap, &facts.Stores); err != nil {
-		return err
-	}
-	if err := readDisks(ctx, reader, app, snap, facts); err != nil {
-		return err
-	}
-	if err := readGivenUp(ctx, reader, app, snap, facts); err != nil {
-		return err
-	}
-	return readFailedBootstrap(ctx, reader, app, snap, facts)
+	return nil
 }
 
 // readGivenUp sets facts.GivenUp if CloudNativePG has given up on the Cluster. It lists the database pods only while

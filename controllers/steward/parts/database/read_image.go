@@ -17,7 +17,7 @@ func readPin(ctx context.Context, reader *live.Reader, app *v1alpha1.Application
 	cluster := snap.ClusterOrEmpty()
 	initial := cluster.Annotations[staging.AnnotationInitialCatalog]
 	name := cmp.Or(snap.Site.ImageCatalog, initial)
-	hasOwnImage := cluster.Spec.ImageName != "" && initial == ""
+	hasOwnImage := (cluster.Spec.ImageName != "" && initial == "") || spec.ImportFrom(app) != ""
 	if !spec.Database(app).Managed || name == "" || cnpg.HasStarted(snap.Database) || hasOwnImage {
 		return nil
 	}
@@ -25,7 +25,7 @@ func readPin(ctx context.Context, reader *live.Reader, app *v1alpha1.Application
 	if err != nil {
 		return err
 	}
-	recorded := recordedImage(app, snap)
+	recorded := recordedImage(app, snap, facts)
 	major := cmp.Or(wantedMajor(app), restoreMajor(app, snap), cluster.Spec.Major(), catalogMajor)
 	offered, _ := catalog.Pinnable(major)
 	switch {

@@ -113,7 +113,7 @@ func checkRestore(app *v1alpha1.Application, snap *live.Snapshot, major int) *st
 func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.Warning {
 	restore := app.Spec.Database.Restore
 	switch {
-	case restore == nil, !cnpg.HasStarted(snap.Database), guard.IgnoresRestore(app, snap):
+	case restore == nil, !cnpg.HasStarted(snap.Database), cnpg.IsUnchecked(snap.Database), guard.IgnoresRestore(app, snap):
 		return nil
 	case spec.Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
 		return []warning.Warning{warning.Hint("the database was restored from %s. Remove spec.database.restore, "+
@@ -121,6 +121,12 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.W
 	}
 	return []warning.Warning{warning.Hint("the database was restored from %s. Remove spec.database.restore, because "+
 		"it will not be used again", restore.Archive)}
+}
+
+// isOwnArchive reports whether the name of an archive shows that the operator has created it for the Application's
+// namespace.
+func isOwnArchive(app *v1alpha1.Application, archive string) bool {
+	return archiveName.MatchString(archive) && spec.IsFolderOf(app.Namespace, archive)
 }
 
 // foreignArchiveWarnings returns a warning if the database is restored from an archive whose name shows that it belongs

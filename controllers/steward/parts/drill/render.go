@@ -40,7 +40,8 @@ func render(
 		return renderJob(app, snap, ref, run, limitRanges)
 	}
 	metadata := metav1.ObjectMeta{Labels: objectLabels(app), Annotations: map[string]string{annotationRun: run}}
-	return child.Custom(app, ref, metadata, newCopySpec(app, snap)).Object
+	desired := cnpg.WithSettings(newCopySpec(app, snap), snap.Database.Annotations[cnpg.AnnotationSettings])
+	return child.Custom(app, ref, metadata, desired).Object
 }
 
 // newCopySpec returns the spec of a drill's temporary Cluster. It has a single instance with the same image, resources
@@ -67,6 +68,7 @@ func newCopySpec(app *v1alpha1.Application, snap *live.Snapshot) *copySpec {
 	desired.PostgreSQL.Parameters.LogLevel = "log"
 	desired.SetMaxConnections(max(original.MaxConnections(), database.ArchivedMaxConnections(app, archive)))
 	desired.RecoverFrom(store, archive)
+	desired.Bootstrap.Recovery.Names = original.Names().WithoutDefaults()
 	return desired
 }
 

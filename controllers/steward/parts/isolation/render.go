@@ -11,6 +11,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
@@ -225,6 +226,10 @@ func isolatedDatabase(app *v1alpha1.Application, snap *live.Snapshot) []isolated
 	}
 	members := map[string]string{"cnpg.io/cluster": database.Name}
 	clients := append(child.PodsOfApplications(app.Name), otherClients(app, snap, database)...)
+	// The demoted source of an import streams from this database, which is the way back.
+	if source := spec.ImportFrom(app); source != "" {
+		clients = append(clients, child.PodPeer(map[string]string{cnpg.LabelCluster: source}))
+	}
 	return []isolatedPods{{
 		Ref:     spec.NetworkPolicyOf(app, database),
 		members: members,

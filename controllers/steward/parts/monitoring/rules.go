@@ -63,7 +63,7 @@ func watchedParts(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) alerts.Parts {
 	parts := alerts.Parts{
-		Database:        snap.Manages(spec.Database(app)),
+		Database:        snap.Manages(spec.Database(app)) && !awaitsDemotion(app, snap),
 		Queue:           snap.Manages(spec.Queue(app)),
 		Cache:           snap.Manages(spec.Cache(app)),
 		DataLost:        cmp.Or(guard.LostDatabase(app, snap), guard.LostVolume(app, snap)) != nil,
@@ -146,6 +146,15 @@ func drainingDeployments(
 func servesRequests(p spec.Process) bool {
 	isScrapedOnly := func(port v1alpha1.Port) bool { return port.Name == metricsPort && !p.IsWorkload() && p.Path == "" }
 	return slices.ContainsFunc(spec.PortsOf(p), func(port v1alpha1.Port) bool { return !isScrapedOnly(port) })
+}
+
+// awaitsDemotion reports whether the database is an import whose source still serves. Its alerts would all fire, because
+// it has no primary, standbys or backups yet.
+func awaitsDemotion(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	if snap.Database == nil {
+		return spec.ImportFrom(app) != "" && guard.LostDatabase(app, snap) == nil
+	}
+	return cnpg.IsImporting(snap.Database) && snap.Database.Spec.Replica.Token == ""
 }
 
 // isDatabaseAwaited reports whether the database is being restored and nothing depends on it yet. That is the case if
