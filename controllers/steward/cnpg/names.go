@@ -6,6 +6,9 @@ import "cmp"
 // another one.
 const DefaultName = "app"
 
+// LoginSuffix is appended to the name of a Cluster to form the name of its generated credentials Secret.
+const LoginSuffix = "-app"
+
 // Names identifies the database that a Cluster's service uses, and the role that owns it. CloudNativePG creates both if
 // they are missing, even after a restore, and writes them into the credentials Secret.
 type Names struct {
@@ -45,5 +48,5 @@ func (s *ClusterSpec) Names() Names { return s.login().WithDefaults() }
 
 // LoginSecret returns the name of the Secret with the username and the password of a Cluster's [ClusterSpec.Names].
 func LoginSecret(cluster *Cluster) string {
-	return cmp.Or(cluster.Spec.login().Secret.Name, cluster.Name+"-app")
+	return cmp.Or(cluster.Spec.login().Secret.Name, cluster.Name+LoginSuffix)
 }

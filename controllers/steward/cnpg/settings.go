@@ -35,19 +35,24 @@ type Settings struct {
 	GID         int64                         `json:"postgresGID,omitempty"`
 }
 
-// SettingsOf returns the settings that an import copies from the spec of its source. The owner parameter is the role
-// whose password CloudNativePG will generate.
-func SettingsOf(sourceSpec any, owner string) *Settings {
-	settings := apply.As[Settings](sourceSpec)
+// SettingsOf returns the settings that an import copies from the spec of its source. The new Cluster generates the
+// password of the owner, so the settings omit that role's Secret. Its name is returned instead, if there is one.
+func SettingsOf(sourceSpec any, owner string) (settings *Settings, ownerSecret string) {
+	settings = apply.As[Settings](sourceSpec)
 	// CloudNativePG changes archive_mode with the promotion, and spec.database.maxConnections sets the other one.
 	delete(settings.PostgreSQL.Parameters, "archive_mode")
 	delete(settings.PostgreSQL.Parameters, "max_connections")
 	for _, role := range settings.Managed.Roles {
 		if *apply.As[string](role["name"]) == owner {
+			ownerSecret = passwordSecret(role)
 			delete(role, "passwordSecret")
 		}
 	}
-	return settings
+	return settings, ownerSecret
+}
+
+func passwordSecret(role map[string]json.RawMessage) string {
+	return apply.As[corev1.LocalObjectReference](role["passwordSecret"]).Name
 }
 
 // String returns the value for [AnnotationSettings].
@@ -56,8 +61,8 @@ func (s *Settings) String() string { return string(*apply.As[json.RawMessage](s)
 // Secrets returns the names of the Secrets that the settings refer to.
 func (s *Settings) Secrets() (names []string) {
 	for _, role := range s.Managed.Roles {
-		if secret := role["passwordSecret"]; secret != nil {
-			names = append(names, apply.As[corev1.LocalObjectReference](secret).Name)
+		if secret := passwordSecret(role); secret != "" {
+			names = append(names, secret)
 		}
 	}
 	for _, secret := range s.PullSecrets {

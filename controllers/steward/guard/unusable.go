@@ -20,10 +20,9 @@ func readUnchecked(ctx context.Context, reader *live.Reader, app *v1alpha1.Appli
 		return nil
 	}
 	for _, ref := range spec.Sources(app) {
-		provider := spec.Provider(ref.Name)
-		name := v1alpha1.DatabaseName(provider)
-		isOwn := provider == app.Name && spec.Database(app).Managed
-		if ref.Kind != kinds.Secret || provider == "" || isOwn || strings.TrimSuffix(ref.Name, "-app") != name {
+		name, isLogin := strings.CutSuffix(ref.Name, cnpg.LoginSuffix)
+		isOwn := name == spec.Database(app).Name && spec.Database(app).Managed
+		if ref.Kind != kinds.Secret || !isLogin || isOwn || spec.Provider(ref.Name) == "" {
 			continue
 		}
 		cluster, err := reader.Get(ctx, app, kinds.Cluster.Named(name), reader.Cached)

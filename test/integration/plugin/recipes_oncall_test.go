@@ -158,6 +158,8 @@ func TestRecipeForAServerThatIsGone(t *testing.T) {
 	w := newOnCallWorkplace(t)
 	w.Peer.SetDown(true)
 	w.as(teamMember, "kubectl delete --wait=false -f team.yaml -f source.yaml")
+	// The rule needs no cleanup, so it would disappear between the recipe's two commands.
+	w.as(teamMember, "kubectl wait --for=delete --timeout=60s terdutescalationrule/payments")
 
 	w.as(teamMember, w.code("deletion-and-restore.md", "Skip the cleanup", "force-orphan"))
 	w.Eventually(w.attempt).WithArguments(teamMember, "kubectl get --ignore-not-found -f team.yaml -f source.yaml").Should(BeEmpty())

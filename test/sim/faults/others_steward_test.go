@@ -29,6 +29,9 @@ func (r *run) runJob(o *unstructured.Unstructured) {
 	if imageCheckName.MatchString(o.GetName()) && !isJobFinished(o) {
 		r.runImageCheck(o)
 	}
+	if strings.HasSuffix(o.GetName(), "-db.check") && !isJobFinished(o) {
+		r.runDataCheck(o)
+	}
 	if !strings.HasSuffix(o.GetName(), "-migration") || isJobFinished(o) {
 		return
 	}

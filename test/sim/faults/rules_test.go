@@ -42,7 +42,7 @@ func (c change) keepsSpec() bool {
 var invariants = []func(*run, change) string{
 	checkDataDeletion, checkSandboxDeletion, checkReadyIsJustified, checkWebhookSecret, checkKeyOverlap,
 	checkPodCredentials, checkAutoscaledReplicas, checkApplicationRemoval, checkOwnerAccess,
-	checkMigrationOrder, checkRunningMigration, checkOneTurn,
+	checkMigrationOrder, checkRunningMigration, checkOneTurn, checkRestoredData, checkImportSource,
 }
 
 // checkDataDeletion requires that a database, queue, volume or generated key is deleted only if the user has allowed

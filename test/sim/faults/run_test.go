@@ -300,7 +300,7 @@ func (r *run) onChange(before, after *unstructured.Unstructured) {
 		isManaged := after.GetLabels()[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy
 		for name, value := range secretData(after) {
 			isAddress := slices.Contains([]string{"host", "port", "dbname", "username"}, name) &&
-				(strings.Contains(c.Name, "-db-") || strings.HasSuffix(c.Name, "-default-user"))
+				(strings.Contains(c.Name, "-db-") || c.Name == forgeData+"-app" || strings.HasSuffix(c.Name, "-default-user"))
 			if !isManaged && !isAddress || keyPattern.MatchString(value) || name == "password" || name == "SECRET_KEY" {
 				r.secrets[value] = c.String() + " " + name
 			}

@@ -33,5 +33,6 @@ func allScenarios() []scenario {
 		incidentScenarios(), drillScenarios(), providerScenarios(), secretScenarios(), mountScenarios(),
 		prunedTeamScenarios(), silentLevelScenarios(), serverRolloutScenarios(), prunedSandboxScenarios(),
 		heldReleaseScenarios(), nameConflictScenarios(), adoptionScenarios(), imageUpdateScenarios(), firstImageScenarios(),
+		restoreCheckScenarios(), importScenarios(),
 	)
 }

@@ -12,7 +12,7 @@
 //
 // Foreign pods delay a cutover only while the service is still up. If the stop has begun, or all Deployments are
 // already scaled to zero, they only cause a warning. The annotation remains after the cutover until these pods are
-// gone. The readiness of the new database is checked only if the name of its Secret identifies it as an Application's
+// gone. The readiness of the new database is checked only if the name of its Secret identifies it as a
 // CloudNativePG Cluster. The check is skipped while the Application that moves is suspended.
 //
 // [Read] determines the current step, [Hold] keeps the processes from being applied too early, and [Advance] stops

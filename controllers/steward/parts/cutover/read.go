@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -112,11 +113,11 @@ func Read(
 // writes. The existence of the database's Secret does not prove readiness, because the Secret is created long before a
 // restore finishes.
 func readTarget(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, facts *Facts) error {
-	provider := spec.Provider(facts.move.to)
-	if provider == "" || app.Spec.Suspended {
+	name, isGenerated := strings.CutSuffix(facts.move.to, cnpg.LoginSuffix)
+	if !isGenerated || app.Spec.Suspended {
 		return nil
 	}
-	object, err := reader.Get(ctx, app, kinds.Cluster.Named(v1alpha1.DatabaseName(provider)), reader.Cached)
+	object, err := reader.Get(ctx, app, kinds.Cluster.Named(name), reader.Cached)
 	if object == nil {
 		return err
 	}

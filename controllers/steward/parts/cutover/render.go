@@ -135,7 +135,8 @@ func obstacle(app *v1alpha1.Application, m move, facts *Facts) (problem *status.
 	case facts.unready != nil:
 		problem = spec.Progressing("Cluster %s to be ready before the pods are switched to that database",
 			facts.unready.Name)
-		if provider := spec.Provider(m.to); provider != app.Name && facts.unready.Annotations[cnpg.AnnotationHibernation] == "on" {
+		isHibernated := facts.unready.Annotations[cnpg.AnnotationHibernation] == "on"
+		if provider := spec.Provider(m.to); isHibernated && provider != "" && provider != app.Name {
 			problem.Message += ". The Cluster is hibernated. To start it, resume Application " + provider
 		}
 		// Poll slowly, because the service is still up and this wait can last for hours.

@@ -1,6 +1,7 @@
 package database
 
 import (
+	"cmp"
 	_ "embed"
 	"fmt"
 	"slices"
@@ -128,8 +129,9 @@ func renderCheck(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) [
 
 func checkContainer(app *v1alpha1.Application, facts *Facts) *corev1ac.ContainerApplyConfiguration {
 	subject := facts.Check.Subject
-	fromLogin := func(variable, key string) *corev1ac.EnvVarApplyConfiguration {
-		return child.SecretEnv(variable, cnpg.LoginSecret(subject), key)
+	login := cnpg.LoginSecret(subject)
+	if facts.Source != nil {
+		login = cmp.Or(facts.Source.ownerSecret, login)
 	}
 	var declared []string
 	for _, name := range app.Spec.Database.AdditionalDatabases {
@@ -143,8 +145,8 @@ func checkContainer(app *v1alpha1.Application, facts *Facts) *corev1ac.Container
 		WithEnv(
 			child.LiteralEnv("PGHOST", subject.Name+"-rw"),
 			child.LiteralEnv("PGDATABASE", facts.Check.Names.Database),
-			fromLogin("PGUSER", "username"),
-			fromLogin("PGPASSWORD", "password"),
+			child.SecretEnv("PGUSER", login, "username"),
+			child.SecretEnv("PGPASSWORD", login, "password"),
 			child.LiteralEnv("OWNER", facts.Check.Names.Owner),
 			child.LiteralEnv("DECLARED", strings.Join(declared, " ")),
 			child.LiteralEnv("FOREIGN", strconv.FormatBool(!isOwn)),

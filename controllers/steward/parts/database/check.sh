@@ -47,6 +47,6 @@ unlogged="SELECT format(E'unlogged=%s\\t%I.%I', current_database(), nspname, rel
   AND current_database() || nspname || relname !~ '[[:cntrl:]]' ORDER BY c.oid LIMIT 11"
 ask "$unlogged" >>"$RESULT"
 # The other databases are searched with the same login, as far as it may connect to them.
-ask "SELECT datname $others" | while read -r other; do
-	PGDATABASE=$other ask "$unlogged" >>"$RESULT" || true
+ask "SELECT datname $others ORDER BY 1" | while read -r other; do
+	PGDATABASE=$other ask "$unlogged" >>"$RESULT" || record closed "$other"
 done

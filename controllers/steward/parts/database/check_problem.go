@@ -29,7 +29,7 @@ func checkProblem(app *v1alpha1.Application, check *Check, cluster *cnpg.Cluster
 		return problem
 	case found["problem"] != nil:
 		problem = status.Stalled("", v1alpha1.ReasonWrongDatabase, "%s does not match spec.database: %s. Correct "+
-			"spec.database.name and spec.database.user. %s", what, describeMismatch(check.Names, found), override)
+			"spec.database.name and spec.database.user. %s", what, describeMismatch(check.Names, found, cluster), override)
 	case live.JobCondition(check.Job, batchv1.JobFailed) != nil:
 		problem = status.Stalled("", v1alpha1.ReasonWrongDatabase, "the check of %s has failed. See kubectl -n %s "+
 			"logs job/%s, and try again with %s. %s", what, app.Namespace, job, spec.RetryCommand(app), override)
@@ -44,7 +44,7 @@ func checkProblem(app *v1alpha1.Application, check *Check, cluster *cnpg.Cluster
 	return problem
 }
 
-func describeMismatch(names cnpg.Names, found map[string][]string) string {
+func describeMismatch(names cnpg.Names, found map[string][]string, cluster *cnpg.Cluster) string {
 	var text string
 	switch found["problem"][0] {
 	case "denied":
@@ -55,7 +55,8 @@ func describeMismatch(names cnpg.Names, found map[string][]string) string {
 		text = fmt.Sprintf("database %s has no tables", names.Database)
 	}
 	if databases := found["databases"]; databases != nil {
-		text += ". The databases are " + strings.Join(databases, ", ")
+		return text + ". The databases are " + strings.Join(databases, ", ")
 	}
-	return text
+	return fmt.Sprintf("%s. List the databases and their owners with kubectl -n %s exec %s -c postgres -- psql --list",
+		text, cluster.Namespace, cluster.Status.CurrentPrimary)
 }

@@ -88,6 +88,10 @@ func losses(app *v1alpha1.Application, source *Source, check *Check) (all []warn
 	for _, database := range slices.Sorted(maps.Keys(unlogged)) {
 		all = append(all, unloggedWarning(app, source, database, unlogged[database]))
 	}
+	if closed := found["closed"]; closed != nil {
+		all = append(all, warning.Data("the check may not connect to the databases %s. If they have unlogged tables, "+
+			"these lose their rows with the demotion", strings.Join(closed, ", ")))
+	}
 	for _, slots := range found["slots"] {
 		all = append(all, warning.Data("lost with the demotion: the replication slots %s. Their consumers must start "+
 			"again on the new database", slots))

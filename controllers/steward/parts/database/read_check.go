@@ -99,10 +99,9 @@ func readCheck(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 // readLogin makes a restored Cluster the subject of the check once its credentials Secret has the expected names.
 // CloudNativePG never updates that Secret, but generates a new one if it is missing.
 func readLogin(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, check *Check) error {
-	object, err := reader.Get(ctx, app, kinds.Secret.Named(cnpg.LoginSecret(cluster)), reader.API)
-	secret, _ := object.(*corev1.Secret)
-	if secret == nil {
-		return err
+	secret := &corev1.Secret{}
+	if err := reader.API.Get(ctx, live.Key(app, cnpg.LoginSecret(cluster)), secret); err != nil {
+		return client.IgnoreNotFound(fmt.Errorf("read the credentials of Cluster %s: %w", cluster.Name, err))
 	}
 	names := cnpg.Names{Database: string(secret.Data["dbname"]), Owner: string(secret.Data["username"])}
 	if names != check.Names && metav1.IsControlledBy(secret, cluster) {

@@ -20,7 +20,9 @@ type Source struct {
 	// Settings are the parts of its spec that the import copies, and LeftBehind names the other fields that are set.
 	Settings   *cnpg.Settings
 	LeftBehind []string
-	details    *sourceDetails
+	// ownerSecret has the password of the database's owner, if that is one of the source's managed roles.
+	ownerSecret string
+	details     *sourceDetails
 }
 
 // sourceDetails contains the fields of a Cluster that the operator reads only from the source of an import.
@@ -69,9 +71,7 @@ func readSource(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 		return err
 	}
 	sourceSpec, _ := content.Object["spec"].(map[string]any)
-	facts.Source = &Source{
-		Settings:   cnpg.SettingsOf(sourceSpec, wantedNames(app, snap, facts).Owner),
-		LeftBehind: cnpg.LeftBehind(sourceSpec),
-	}
+	facts.Source = &Source{LeftBehind: cnpg.LeftBehind(sourceSpec)}
+	facts.Source.Settings, facts.Source.ownerSecret = cnpg.SettingsOf(sourceSpec, wantedNames(app, snap, facts).Owner)
 	return cmp.Or(live.Decode(object, &facts.Source.Cluster), live.Decode(object, &facts.Source.details))
 }

@@ -1,14 +1,12 @@
 package database
 
 import (
-	"cmp"
 	"context"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -22,7 +20,7 @@ func replicaProblem(
 		return status.Stalled("", v1alpha1.ReasonNotReady, "Cluster %s is read-only, because it was demoted to a "+
 			"replica. Set spec.database.secretRef to the Secret of the Cluster that accepts writes", cluster.Name)
 	}
-	if mistake := cmp.Or(guard.IgnoredImport(app, snap), renamed(app, snap, facts)); mistake != nil {
+	if mistake := renamed(app, snap, facts); mistake != nil {
 		return mistake
 	}
 	state := status.Shorten(phase)

@@ -88,6 +88,8 @@ spec:
           value: shop-db-rw
         - name: PGUSER
           value: app
+        - name: PGDATABASE
+          value: app
         - name: PGCONNECT_TIMEOUT
           value: "5"
         - name: PGPASSWORD
@@ -228,6 +230,8 @@ spec:
           value: shop-db-drill-rw
         - name: PGUSER
           value: postgres
+        - name: PGDATABASE
+          value: postgres
         - name: PGCONNECT_TIMEOUT
           value: "5"
         - name: PGPASSWORD
@@ -259,6 +263,8 @@ spec:
         - name: PGHOST
           value: shop-db-drill-rw
         - name: PGUSER
+          value: app
+        - name: PGDATABASE
           value: app
         - name: PGCONNECT_TIMEOUT
           value: "5"
