@@ -314,8 +314,8 @@ spec:
                     type: boolean
                   importFrom:
                     description: |-
-                      importFrom names a CloudNativePG Cluster in the same namespace. A new database starts as a replica of that
-                      Cluster, and takes over once its owner has demoted it. The operator never changes that Cluster.
+                      importFrom names a CloudNativePG Cluster in the same namespace, such as gitea-pg. A new database starts as a
+                      replica of that Cluster, and takes over once its owner has demoted it. The operator never changes that Cluster.
                     maxLength: 50
                     pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                     type: string
@@ -339,9 +339,9 @@ spec:
                     type: integer
                   name:
                     description: |-
-                      name is the name of the service's database in PostgreSQL. It cannot change once the database has been ready.
-                      Defaults to the name in the existing database, or in the one that is restored if that belongs to an Application
-                      in the same namespace. Otherwise it defaults to app.
+                      name is the name of the service's database in PostgreSQL, such as gitea. It cannot change once the database has
+                      been ready. Defaults to app. An existing database keeps its names, and so does a restore of the current archive
+                      of an Application in the same namespace.
                     maxLength: 63
                     pattern: ^[A-Za-z0-9_][-A-Za-z0-9_.]*$
                     type: string
@@ -429,8 +429,8 @@ spec:
                     type: string
                   user:
                     description: |-
-                      user is the role that owns the database, and that the service logs in as. It cannot change once the database has
-                      been ready. Defaults to name.
+                      user is the role that owns the database and that the service logs in as, such as forge. It cannot change once the
+                      database has been ready. Defaults to name.
                     maxLength: 63
                     pattern: ^[A-Za-z0-9_][-A-Za-z0-9_.]*$
                     type: string

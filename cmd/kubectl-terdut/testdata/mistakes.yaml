@@ -60,7 +60,7 @@ spec:
   owner: payments@example.com
   database: true
 #> a.yaml: Application default/a
-#>   spec.database: must be a block: write {} for the defaults, or set any of the fields additionalDatabases, antiAffinity, backup, deletionPolicy, extensions, highAvailability, locale, maxConnections, restore, secretRef, size, storage, type, version
+#>   spec.database: must be a block: write {} for the defaults, or set any of the fields additionalDatabases, antiAffinity, backup, deletionPolicy, extensions, highAvailability, importFrom, locale, maxConnections, name, restore, secretRef, size, storage, type, user, version
 #> error: the manifest has 1 mistake
 ---
 # A URL as a hostname.

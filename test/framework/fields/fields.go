@@ -300,6 +300,8 @@ var (
 		{"route.ingressClass", "traefik", ingress, "{.spec.ingressClassName}", "traefik"},
 		{"route.certificateIssuer", "acme", ingress, `{.metadata.annotations.cert-manager\.io/cluster-issuer} {..secretName}`, "acme shop.route.tls"},
 		{"route.annotations", "{" + RouteAnnotation + ": staff}", ingress, "{.metadata.annotations." + RouteAnnotation + "}", "staff"},
+		{"database.name", "gitea", postgres, "{.spec.bootstrap.initdb.database} {.spec.bootstrap.initdb.owner}", "gitea gitea"},
+		{"database.importFrom", "gitea-pg", itself, `{.status.conditions[?(@.type=="DatabaseReady")].reason}`, "RestoreIgnored"},
 	}}
 	// Volume changes the backup, sharing and restore settings of the volume.
 	Volume = Sequence{"{tier: standard, " + web + ", volume: {storage: 1Gi, paths: {media: /media}, shared: true}}", []Change{
@@ -308,6 +310,7 @@ var (
 		{"workload.fsGroup", "2899", snapshots, "{..fsGroup}", "2899"},
 		{"volume.backup.enabled", "false", snapshots, "{.kind}", ""},
 		{"volume.shared", "false", workload, "{.spec.strategy.type} {.spec.replicas}", "Recreate 1"},
+		{"database.user", "forge", postgres, "{.spec.bootstrap.initdb.database} {.spec.bootstrap.initdb.owner}", "app forge"},
 		{"volume.restore", "{repository: old, time: '2020-01-01T00:00:00Z'}", itself, `{.status.conditions[?(@.type=="VolumeReady")].reason}`,
 			"RestoreIgnored"},
 	}}

@@ -53,7 +53,7 @@ func fieldsBelow(schema *apiextensionsv1.JSONSchemaProps, path string, whole []s
 // unrendered lists the fields whose changes have no immediate effect on a child object, or affect only the status.
 // Their test cases inspect the Application itself. The packages that implement these fields test their effect.
 var unrendered = []string{
-	"database.backup.drill.query", "database.backup.drill.timeout", "rollout.onFailure", "volume.restore",
+	"database.backup.drill.query", "database.backup.drill.timeout", "rollout.onFailure", "volume.restore", "database.importFrom",
 	"observability.objectives.availability",
 }
 

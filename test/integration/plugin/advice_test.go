@@ -52,6 +52,7 @@ var samples = []struct {
 	{regexp.MustCompile(`Hint\(`), ""},
 	{regexp.MustCompile(`^crd\.Module\(`), "steward"},
 	{regexp.MustCompile(`\bc\.by\b`), "prometheus"},
+	{regexp.MustCompile(`\bDemotionPatch\(`), `'[{"op":"add","path":"/spec/replica","value":{"enabled":true,"source":"shop-db"}}]'`},
 }
 
 func sample(expression string) string {
@@ -176,6 +177,8 @@ func (s *stage) run(c advice.Command) string {
 	// The plugin exits with code 2 if it finds a problem that needs manual action.
 	hasWorked := code == 0 || code == 2 && isOfPlugin(c)
 	switch {
+	// No kubelet runs here. The API server reports that only after it has authorized an exec and found its container.
+	case strings.Contains(c.Line, " exec ") && strings.Contains(stderr, "does not have a host assigned"):
 	case !hasWorked, strings.Contains(stderr, "Error from server"), strings.Contains(output, " is forbidden: User "):
 		return fmt.Sprintf("exit code %d: %s", code, cmp.Or(stderr, stdout))
 	case strings.Contains(output, "No resources found") && !onlyLists.MatchString(c.Line):

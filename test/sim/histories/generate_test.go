@@ -59,9 +59,13 @@ var variations = []string{
 	"rollout: {onFailure: Rollback}", "rollout: {timeout: 2m, onFailure: Rollback}",
 }
 
-// fieldEdits contains one edit for each field of the Application spec.
+// fieldEdits contains one edit for each field of the Application spec. It omits the fields that describe existing data,
+// because a history has neither a Cluster to import nor an archive with other names. test/sim/faults covers them.
 var fieldEdits = func() (edits []string) {
 	for _, c := range fields.Changes() {
+		if slices.Contains([]string{"database.name", "database.user", "database.importFrom"}, c.Path) {
+			continue
+		}
 		path, _, _ := strings.Cut(c.Path, "[]")
 		edits = append(edits, path+": "+c.Value)
 	}

@@ -69,14 +69,14 @@ func (r *run) isAtRest() bool {
 }
 
 // recordWrite records that the operator created or deleted a child or changed a pod template, for later comparison with
-// the plan. It ignores writes that plans do not cover: backups, drills, ControllerRevisions, the database image check,
+// the plan. It ignores writes that plans do not cover: backups, drills, ControllerRevisions, the database's check Jobs,
 // and deletions of Jobs and finished pods.
 func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
 	child := cmp.Or(after, before)
 	name := child.GetKind() + " " + child.GetName()
 	switch kind := child.GetKind(); {
 	case kind == "Backup", kind == "ControllerRevision", name == "Job shop-db-image", name == "Job shop.backup-now",
-		name == "Job shop.keys", isDrillObject(child):
+		name == "Job shop.keys", name == "Job shop-db.check", isDrillObject(child):
 	case kind == "Job" && before == nil:
 		o.written[name] = preview.Run
 	case kind == "Job":

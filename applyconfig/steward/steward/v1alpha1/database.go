@@ -18,12 +18,12 @@ type DatabaseApplyConfiguration struct {
 	// change from a managed database to secretRef or back, all pods stop before the new pods start. The managed
 	// database is retained.
 	SecretRef *SecretRefApplyConfiguration `json:"secretRef,omitempty"`
-	// name is the name of the service's database in PostgreSQL. It cannot change once the database has been ready.
-	// Defaults to the name in the existing database, or in the one that is restored if that belongs to an Application
-	// in the same namespace. Otherwise it defaults to app.
+	// name is the name of the service's database in PostgreSQL, such as gitea. It cannot change once the database has
+	// been ready. Defaults to app. An existing database keeps its names, and so does a restore of the current archive
+	// of an Application in the same namespace.
 	Name *string `json:"name,omitempty"`
-	// user is the role that owns the database, and that the service logs in as. It cannot change once the database has
-	// been ready. Defaults to name.
+	// user is the role that owns the database and that the service logs in as, such as forge. It cannot change once the
+	// database has been ready. Defaults to name.
 	User *string `json:"user,omitempty"`
 	// version is the PostgreSQL major version. Defaults to the version of the existing database, or to CloudNativePG's
 	// default for a new database. Raising it starts a major upgrade, and the database is stopped until the upgrade has
@@ -58,8 +58,8 @@ type DatabaseApplyConfiguration struct {
 	AdditionalDatabases []stewardv1alpha1.LogicalDatabaseName `json:"additionalDatabases,omitempty"`
 	// restore initializes a new database from a backup. It does not change a database that already exists.
 	Restore *RestoreApplyConfiguration `json:"restore,omitempty"`
-	// importFrom names a CloudNativePG Cluster in the same namespace. A new database starts as a replica of that
-	// Cluster, and takes over once its owner has demoted it. The operator never changes that Cluster.
+	// importFrom names a CloudNativePG Cluster in the same namespace, such as gitea-pg. A new database starts as a
+	// replica of that Cluster, and takes over once its owner has demoted it. The operator never changes that Cluster.
 	ImportFrom *string `json:"importFrom,omitempty"`
 	// deletionPolicy determines whether the database is kept or deleted when you remove this block or delete the
 	// Application. Defaults to Retain.

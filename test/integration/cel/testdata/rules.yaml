@@ -807,6 +807,34 @@
     - spec: {scaling: null, volume: {storage: 1Gi, paths: {a: /a, b: /a}}}
 
 - base: application
+  says: importFrom and restore cannot both be set
+  pass:
+    - spec: {database: {importFrom: gitea-pg, name: Gitea-prod, user: forge}}
+  fail:
+    - spec: {database: {importFrom: gitea-pg, restore: {archive: a}}}
+
+- base: application
+  says: additionalDatabases must not repeat name
+  pass:
+    - spec: {database: {name: gitea, additionalDatabases: [jobs]}}
+  fail:
+    - spec: {database: {name: gitea, additionalDatabases: [jobs, gitea]}}
+
+- base: application
+  says: the databases postgres, template0 and template1 belong to PostgreSQL
+  pass:
+    - spec: {database: {name: app}}
+  fail:
+    - spec: {database: {name: postgres}}
+
+- base: application
+  says: the roles postgres and streaming_replica belong to CloudNativePG
+  pass:
+    - spec: {database: {user: app}}
+  fail:
+    - spec: {database: {user: postgres}}
+
+- base: application
   says: backup and time cannot both be set
   pass:
     - spec: {database: {restore: {archive: a, backup: 20261220T100000}}}
@@ -911,6 +939,7 @@
   pass:
     - spec: {database: {secretRef: {name: own}, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
   fail:
+    - spec: {database: {secretRef: {name: own}, importFrom: own, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
     - spec: {database: {secretRef: {name: own}, locale: C, version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
     - spec: {database: {secretRef: {name: own}, additionalDatabases: [queue], version: null, size: null, storage: null, highAvailability: null, maxConnections: null, backup: null, deletionPolicy: null}}
     - spec: {database: {secretRef: {name: own}}}

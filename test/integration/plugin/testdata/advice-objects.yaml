@@ -8,7 +8,7 @@ metadata:
   labels: {cnpg.io/cluster: shop, batch.kubernetes.io/job-name: shop-migration, shop: ""}
 spec:
   serviceAccountName: shop
-  containers: [{name: shop, image: example.com/shop}, {name: plugin-barman-cloud, image: example.com/barman}]
+  containers: [{name: shop, image: example.com/shop}, {name: postgres, image: example.com/postgresql}, {name: plugin-barman-cloud, image: example.com/barman}]
 ---
 apiVersion: v1
 kind: Pod
