@@ -98,6 +98,8 @@ const (
 	// ReasonWrongDatabase means that restored data, or the source of an import, lacks the database or the owner that the
 	// spec names.
 	ReasonWrongDatabase = "WrongDatabase"
+	// ReasonDatabaseNotFound means that the Cluster in database.importFrom does not exist.
+	ReasonDatabaseNotFound = "DatabaseNotFound"
 	// ReasonWaitingForDemotion means that an imported database has caught up with its source, whose owner can now
 	// demote it.
 	ReasonWaitingForDemotion = "WaitingForDemotion"

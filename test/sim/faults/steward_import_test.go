@@ -216,7 +216,7 @@ func importScenarios() []scenario {
 			expectReady(shopApplication), expectSettings(databaseCluster),
 		}},
 		{name: "import-is-held", before: running, steps: steps{
-			shopWith("{importFrom: gitea}"), expectMessage("Stalled", "it does not exist in this namespace"),
+			shopWith("{importFrom: gitea}"), expectCondition(shopApplication, "Ready", "False DatabaseNotFound"),
 			shopWith("{importFrom: gitea-pg, version: '17'}"), expectMessage("Stalled", "it runs PostgreSQL 16"),
 			shopWith("{importFrom: gitea-pg}"), expectMessage("Stalled", "Set spec.database.size (it has 1Gi of memory), "+
 				"spec.database.storage (it has 20Gi), spec.database.highAvailability (it has 3 instances). An explicit"),

@@ -127,7 +127,8 @@ func importObstacle(app *v1alpha1.Application, snap *live.Snapshot, source *Sour
 	}
 	const dump = "Load a dump instead, as described in docs/services/database.md"
 	if source == nil {
-		return invalid("it does not exist in this namespace. Correct spec.database.importFrom")
+		return status.Waiting("", v1alpha1.ReasonDatabaseNotFound, "Cluster %s does not exist in this namespace. Correct "+
+			"spec.database.importFrom", spec.ImportFrom(app))
 	}
 	major := source.Status.Data.MajorVersion
 	switch {
