@@ -1,7 +1,9 @@
 package database
 
 import (
+	"cmp"
 	"context"
+	"strings"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
@@ -23,7 +25,7 @@ func replicaProblem(
 	if mistake := renamed(app, snap, facts); mistake != nil {
 		return mistake
 	}
-	state := status.Shorten(phase)
+	state := cmp.Or(status.Shorten(phase), "it is starting")
 	if !cnpg.InstancesAreReady(cluster) {
 		members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
 		if err != nil {
@@ -32,7 +34,7 @@ func replicaProblem(
 		if stuck := pods.Problem(members); stuck != nil {
 			state = stuck.Message
 		}
-		state += ". If this persists, see " + logsCommand(cluster)
+		state = strings.TrimSuffix(state, ".") + ". If this persists, see " + logsCommand(cluster)
 	}
 	return importProblem(app, facts, cluster, state)
 }
