@@ -11,8 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 // TestCheckOfRestoredData corrects the names of a restore whose check cannot start, and lets the next check run in a
@@ -24,7 +22,7 @@ func TestCheckOfRestoredData(t *testing.T) {
 	for _, name := range []corev1.ResourceName{"requests.cpu", "requests.memory", "limits.cpu", "limits.memory", "pods"} {
 		quota.Spec.Hard[name] = resource.MustParse("0")
 	}
-	w.Create(testenv.NewBackupStore(w.Tenant), quota)
+	w.Create(quota)
 	enforce := func() {
 		quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: quota.Spec.Hard}
 		w.Expect(env.Admin.Status().Update(t.Context(), quota)).To(Succeed())
