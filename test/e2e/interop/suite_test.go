@@ -67,7 +67,8 @@ func installOperator(ctx context.Context) {
 	Expect(imageErr).NotTo(HaveOccurred(), "run make test-image first")
 	cluster.Progressf("installing the operator")
 	Expect(node.LoadArchive(ctx, cluster.OperatorArchive)).To(Succeed())
-	cluster.InstallChart(ctx, "--create-namespace", "--values=testdata/values.yaml",
+	// The chart rejects an upgrade that drops the values which an earlier run has added.
+	cluster.InstallChart(ctx, "--create-namespace", "--reset-then-reuse-values", "--values=testdata/values.yaml",
 		fmt.Sprintf("--set-string=podAnnotations.built=%d", image.ModTime().Unix()))
 	Expect(os.WriteFile(record, nil, 0o600)).To(Succeed())
 }
