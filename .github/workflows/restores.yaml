@@ -17,7 +17,7 @@ jobs:
       matrix:
         parts:
           - backups files moves drills upgrade
-          - restore repair
+          - restore repair imports
           - recovery velero
     runs-on: ubuntu-24.04
     timeout-minutes: 150

@@ -44,6 +44,7 @@ restore         shared     backups                                         barma
 +accidents      shared     backups                                         barman-cli-cloud
 +data-recipes   shared     backups                                         barman-cli-cloud
 repair          isolation  backups,kube-router                             barman-cli-cloud,iptables,ipset
+imports         isolation  backups,kube-router                             barman-cli-cloud,iptables,ipset
 tekton          shared     tekton                                          -
 isolation       isolation  prometheus,kube-router,backups,traefik,valkey   barman-cli-cloud,iptables,ipset
 +sample-class   isolation  kube-router,traefik                             iptables,ipset
