@@ -113,7 +113,7 @@ func TestRecipeForARestoredApp(t *testing.T) {
 	w.AwaitCondition(w.app, "Ready", "False NamespaceTaken")
 	// Restrict this command from the manual to one App, because it would also list the Apps of other tests.
 	const list = "get apps.tendtech.io"
-	w.follow("reference/sandboxes.md", "Restored Apps", list, list, list+" --field-selector=metadata.name="+w.app.Name)
+	w.follow(classesPage, "Restored Apps", list, list, list+" --field-selector=metadata.name="+w.app.Name)
 	w.Ready(w.app)
 
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })

@@ -20,7 +20,7 @@ import (
 
 // siteFlags has an entry for each site flag, keyed by the flag's name without its prefix. An entry contains a test
 // value and the changes to existing Applications that are expected when the flag is removed. The values of a repeated
-// flag are separated by spaces. Keep the table in docs/reference/platform.md consistent with these entries.
+// flag are separated by spaces. Keep the table in docs/operate/site-settings.md consistent with these entries.
 var siteFlags = map[string]struct {
 	value   string
 	changes []string

@@ -41,10 +41,7 @@ kubectl() (
 )
 `
 
-const (
-	guide     = "services/cache-and-queue.md"
-	reference = "reference/data.md"
-)
+const guide = "services/cache-and-queue.md"
 
 // TestRecipes runs the code blocks of the manual on one queue, which begins with a single instance.
 func TestRecipes(t *testing.T) {
@@ -105,7 +102,7 @@ func (c *cluster) repairSecret() {
 	c.setSecret("default_user_second", "-second_password") // the RabbitMQ operator's passwords can begin with a dash
 	c.Expect(c.dial(0, c.user, c.password)).Error().To(MatchError(amqp.ErrCredentials))
 
-	c.shell(c.recipe(reference, "The Secret of a queue was deleted"))
+	c.shell(c.recipe(guide, "The Secret of a queue was deleted"))
 	c.Expect(c.dial(0, c.user, c.password)).Error().NotTo(HaveOccurred())
 	c.Expect(c.dial(0, oldUser, oldPassword)).Error().To(MatchError(amqp.ErrCredentials))
 }
