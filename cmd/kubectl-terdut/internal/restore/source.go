@@ -16,7 +16,7 @@ import (
 
 // byManifest is the advice for an archive that this command cannot restore, because no Application provides its
 // database settings or its restorable time range.
-const byManifest = "write a manifest as described in docs/reference/backups.md#restore-by-manifest"
+const byManifest = "write a manifest as described in docs/reference/restores.md#restore-by-manifest"
 
 // applications is the list of all Applications in one namespace.
 type applications []steward.Application

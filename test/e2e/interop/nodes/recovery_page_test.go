@@ -25,9 +25,9 @@ var (
 	restoreRows    = section{"services/restore.md", "Restore deleted rows"}
 	compareRows    = section{"services/restore.md", "Compare the rows"}
 	goBackInTime   = section{"services/restore.md", "Take the whole database back in time"}
-	returnToOne    = section{"reference/backups.md", "Return to one Application"}
-	byManifest     = section{"reference/backups.md", "Restore by manifest"}
-	readOldData    = section{"reference/backups.md", "Read the old database"}
+	returnToOne    = section{"reference/restores.md", "Return to one Application"}
+	byManifest     = section{"reference/restores.md", "Restore by manifest"}
+	readOldData    = section{"reference/restores.md", "Read the old database"}
 	startedEmpty   = section{"services/disaster-recovery.md", "If the service has already started empty"}
 	rebuildStandby = section{"operate/availability.md", "Rebuild a standby"}
 )
