@@ -387,6 +387,7 @@ rules:
     resources:
     - configmaps
     - persistentvolumeclaims
+    - secrets
     - serviceaccounts
     - services
     verbs:
@@ -417,16 +418,6 @@ rules:
     - pods/eviction
     verbs:
     - create
-  - apiGroups:
-    - ""
-    resources:
-    - secrets
-    verbs:
-    - create
-    - get
-    - list
-    - patch
-    - watch
   - apiGroups:
     - apiextensions.k8s.io
     resourceNames:
