@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -90,5 +91,29 @@ func readRemains(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 		return fmt.Errorf("read Secret %s: %w", database.ManagedSecret, err)
 	}
 	snap.Saved.Credentials = err == nil && remains(secret)
+	return nil
+}
+
+// readUnchecked sets snap.UncheckedDatabase if the Application uses the credentials of a restored database that has
+// not been checked yet. That database may belong to another Application. It reads only from the cache.
+func readUnchecked(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if cnpg.IsUnchecked(snap.Database) && spec.Database(app).Managed {
+		snap.UncheckedDatabase = snap.Database.Name
+		return nil
+	}
+	for _, ref := range spec.Sources(app) {
+		name, isLogin := strings.CutSuffix(ref.Name, cnpg.LoginSuffix)
+		isOwn := name == spec.Database(app).Name && spec.Database(app).Managed
+		if ref.Kind != kinds.Secret || !isLogin || isOwn || spec.Provider(ref.Name) == "" {
+			continue
+		}
+		cluster, err := reader.Get(ctx, app, kinds.Cluster.Named(name), reader.Cached)
+		if err != nil {
+			return err
+		}
+		if cluster != nil && cluster.GetAnnotations()[cnpg.AnnotationUnchecked] != "" {
+			snap.UncheckedDatabase = name
+		}
+	}
 	return nil
 }

@@ -1,40 +1,12 @@
 package guard
 
 import (
-	"context"
-	"strings"
-
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// readUnchecked sets snap.UncheckedDatabase if the Application uses the credentials of a restored database that has
-// not been checked yet. That database may belong to another Application. It reads only from the cache.
-func readUnchecked(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
-	if cnpg.IsUnchecked(snap.Database) && spec.Database(app).Managed {
-		snap.UncheckedDatabase = snap.Database.Name
-		return nil
-	}
-	for _, ref := range spec.Sources(app) {
-		name, isLogin := strings.CutSuffix(ref.Name, cnpg.LoginSuffix)
-		isOwn := name == spec.Database(app).Name && spec.Database(app).Managed
-		if ref.Kind != kinds.Secret || !isLogin || isOwn || spec.Provider(ref.Name) == "" {
-			continue
-		}
-		cluster, err := reader.Get(ctx, app, kinds.Cluster.Named(name), reader.Cached)
-		if err != nil {
-			return err
-		}
-		if cluster != nil && cluster.GetAnnotations()[cnpg.AnnotationUnchecked] != "" {
-			snap.UncheckedDatabase = name
-		}
-	}
-	return nil
-}
 
 // unusableDatabase returns a problem if pods must not use the database yet, because it is still being restored, checked
 // or imported.

@@ -63,7 +63,7 @@ func watchedParts(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) alerts.Parts {
 	parts := alerts.Parts{
-		Database:        snap.Manages(spec.Database(app)) && !awaitsDemotion(app, snap),
+		Database:        hasDatabaseAlerts(app, snap),
 		Queue:           snap.Manages(spec.Queue(app)),
 		Cache:           snap.Manages(spec.Cache(app)),
 		DataLost:        cmp.Or(guard.LostDatabase(app, snap), guard.LostVolume(app, snap)) != nil,
@@ -146,6 +146,10 @@ func drainingDeployments(
 func servesRequests(p spec.Process) bool {
 	isScrapedOnly := func(port v1alpha1.Port) bool { return port.Name == metricsPort && !p.IsWorkload() && p.Path == "" }
 	return slices.ContainsFunc(spec.PortsOf(p), func(port v1alpha1.Port) bool { return !isScrapedOnly(port) })
+}
+
+func hasDatabaseAlerts(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	return snap.Manages(spec.Database(app)) && !awaitsDemotion(app, snap)
 }
 
 // awaitsDemotion reports whether the database is an import whose source still serves. Its alerts would all fire, because
