@@ -79,7 +79,8 @@ func (w *Watches) ForMembers(mgr ctrl.Manager, kind record.Resource) *builder.Bu
 		for _, team := range w.find(ctx, &v1alpha1.TerdutTeam{}, record.OnServer(client.ObjectKeyFromObject(server))) {
 			members = append(members, w.find(ctx, kind, record.InTeam(team.NamespacedName))...)
 		}
-		return members
+		// A member whose TerdutTeam is already gone may still wait for the server, to finish its own deletion.
+		return append(members, w.find(ctx, kind, record.WithReason(v1alpha1.ReasonWaitingForServer))...)
 	}
 	return w.newBuilder(mgr, kind).
 		Watches(&v1alpha1.TerdutTeam{}, handler.EnqueueRequestsFromMapFunc(ofTeam), OnTeamChange()).

@@ -10,6 +10,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -127,6 +128,37 @@ func TestDeletion(t *testing.T) {
 			x.Expect(x.Peer.Integrations(id)).To(HaveLen(1))
 		})
 	}
+}
+
+// TestDeletionOfARuleThatOutlivesItsTeam checks that the rule notices a change of the server, although no TerdutTeam
+// connects the two any more.
+func TestDeletionOfARuleThatOutlivesItsTeam(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	f := x.NewTeamResources()
+	f.Rule.Spec.DeletionPolicy = "Delete"
+	x.Create(f.Team, f.Rule)
+	x.Ready(f.Team, f.Rule)
+	x.Delete(f.Team)
+	x.Gone(f.Team)
+	// The quota keeps the operator from restoring its Secret, as the deletion of the namespace would.
+	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: x.Platform, Name: "no-secrets"}}
+	quota.Spec.Hard = corev1.ResourceList{corev1.ResourceSecrets: resource.MustParse("0")}
+	x.Create(quota)
+	quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: quota.Spec.Hard}
+	x.Expect(env.Admin.Status().Update(t.Context(), quota)).To(Succeed())
+	admit := func() error {
+		return env.Admin.Create(t.Context(), testenv.NewSecret(x.Platform, "trial", "key", "value"), client.DryRunAll)
+	}
+	x.Eventually(admit).Should(MatchError(ContainSubstring("exceeded quota")))
+	credentials := metav1.ObjectMeta{Namespace: x.Platform, Name: v1alpha1.CredentialsSecretName(x.Server.Name)}
+	x.Delete(&corev1.Secret{ObjectMeta: credentials})
+	x.AwaitCondition(x.Server, "Ready", "False ")
+	x.Delete(f.Rule)
+	x.AwaitCondition(f.Rule, "Degraded", "True WaitingForServer")
+
+	x.Annotate(x.Server, v1alpha1.AnnotationForceOrphan, "true")
+	x.Delete(x.Server)
+	x.Gone(f.Rule)
 }
 
 // arrange puts the server, and the tenant's permission to use it, into the state that the test case requires.
