@@ -55,8 +55,8 @@ func TestPlanOfEachField(t *testing.T) {
 				x.Expect(err).NotTo(HaveOccurred())
 				// The onFailure policy only takes effect after a failed rollout.
 				changesNoChild := c.Path == "rollout.onFailure"
-				// A restore has no effect, because the claim already exists.
-				changesNoChild = changesNoChild || c.Path == "volume.restore"
+				// A restore or an import has no effect, because the claim or the database already exists.
+				changesNoChild = changesNoChild || c.Path == "volume.restore" || c.Path == "database.importFrom"
 				// The query is only used by the next drill.
 				changesNoChild = changesNoChild || c.Path == "database.backup.drill.query"
 				x.Expect(len(planAndApply(t, x, o, patch)) == 0).To(Equal(changesNoChild), c.Path)

@@ -113,8 +113,11 @@ func TestRestoreLeavesItsStore(t *testing.T) {
 	givenRestored := func(tier string) steps {
 		return steps{
 			together(applyBackupPrerequisites(), apply(s3StoreYAML, "other", "new"), restartWithoutFlags()),
-			applyApplication("shop",
-				siteWorkloadSpec+"tier: "+tier+", database: {deletionPolicy: Retain, restore: {archive: old}}"),
+			together(
+				applyApplication("shop", siteWorkloadSpec+"tier: "+tier+", database: {deletionPolicy: Retain, restore: {archive: old}}"),
+				// The operator's own write ends the check of the restored data, and triggers the next reconcile.
+				runFor(time.Second),
+			),
 		}
 	}
 	expectStores := func(source, archiver string) step {
