@@ -49,6 +49,9 @@ linters:
           msg: has no time-out; use package controllers/terdut/client
         - pattern: ^terdutapi\.New(Client|ClientWithResponses)?$
           msg: only package controllers/terdut/client makes clients
+        - pattern: ^yaml\.(Marshal|JSONToYAML)$
+          pkg: ^sigs\.k8s\.io/yaml$
+          msg: damages some characters; use package internal/yamltext
         - pattern: ^time\.Sleep$
           msg: poll, or drive a clock
         - pattern: ^client\.\w+\.(Apply|Create|Delete|DeleteAllOf|Patch|Update)$
@@ -247,6 +250,9 @@ linters:
       - path: ^terdutapi/|^controllers/terdut/client/
         linters: [forbidigo]
         text: only package controllers/terdut/client
+      - path: _test\.go|^test/|^controllers/\w+/\w+test/
+        linters: [forbidigo]
+        text: use package internal/yamltext
       # The rule on writes is about the operator outside its engine.
       - path: _test\.go|^(applyconfig|cmd/kubectl-terdut|docs|hack|test)/|^controllers/(internal/(apply|status)|\w+/\w+test)/
         linters: [forbidigo]

@@ -12,6 +12,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
@@ -65,6 +66,18 @@ func TestExportSaysWhatAdoptionNeeds(t *testing.T) {
 
 	_, stderr, err = execute("export --server terdut --url " + address)
 	g.Expect(stderr, err).To(ContainSubstring(`warning: the manifests use the namespace "default"`))
+}
+
+func TestExportKeepsUnusualCharacters(t *testing.T) {
+	g := NewWithT(t)
+	server, address := serverToExport(t)
+	const name = "Support\u0092s\u0085desk\x7f"
+	g.Expect(server.Admin().RenameTeam(t.Context(), server.Teams()[0].ID, name)).NotTo(BeNil())
+	stdout, _, err := execute("export --server terdut --url " + address)
+	g.Expect(err).NotTo(HaveOccurred())
+	team := &unstructured.Unstructured{}
+	g.Expect(yaml.Unmarshal([]byte(stdout), team)).To(Succeed())
+	g.Expect(resource.Text(team, "spec", "displayName")).To(Equal(name))
 }
 
 func TestIncompleteExportPrintsTheRestAndFails(t *testing.T) {

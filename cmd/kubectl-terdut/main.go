@@ -8,7 +8,6 @@
 package main
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -32,11 +31,11 @@ import (
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/internal/yamltext"
 )
 
 // errFinding is returned by a command that ran successfully, but found a problem that needs the user's attention. It
@@ -193,11 +192,11 @@ func (p *plugin) isForPrograms() bool { return p.output == "json" || p.output ==
 
 // encode returns value as YAML if --output is yaml, and as JSON otherwise.
 func (p *plugin) encode(value any) (string, error) {
-	raw, err := json.MarshalIndent(value, "", "  ")
-	if err == nil && p.output == "yaml" {
-		raw, err = yaml.JSONToYAML(raw)
+	if p.output == "yaml" {
+		return yamltext.Marshal(value)
 	}
-	return string(bytes.TrimSpace(raw)) + "\n", err
+	raw, err := json.MarshalIndent(value, "", "  ")
+	return string(raw) + "\n", err
 }
 
 // manifests prints objects without their status. It writes YAML documents by default, and a JSON List for -o json.
@@ -215,11 +214,11 @@ func (p *plugin) manifests(objects []client.Object) error {
 		return p.print(map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, false, nil)
 	}
 	for _, fields := range items {
-		text, err := yaml.Marshal(fields)
+		text, err := yamltext.Marshal(fields)
 		if err != nil {
 			return err
 		}
-		p.writeData("---\n" + strings.TrimSpace(string(text)) + "\n")
+		p.writeData("---\n" + text)
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,6 +13,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"git.ryuvia.com/niklas/terdut-operator/internal/yamltext"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/helm"
 )
 
@@ -71,8 +73,8 @@ func defaults(chart string) (string, error) {
 	if text, err = yaml.YAMLToJSON(text); err != nil {
 		return "", err
 	}
-	text, err = yaml.JSONToYAML(text)
-	return "# Generated from values.yaml by make generate. Do not edit.\n" + string(text), err
+	values, err := yamltext.Marshal(json.RawMessage(text))
+	return "# Generated from values.yaml by make generate. Do not edit.\n" + values, err
 }
 
 func manifestPath(module string) string {

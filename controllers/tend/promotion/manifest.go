@@ -1,6 +1,7 @@
 package promotion
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -8,6 +9,9 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 )
+
+// yamlLine matches a line with its line break, as the YAML parser counts them.
+var yamlLine = regexp.MustCompile(`(?s).*?(\r\n|[\n\r\x{85}\x{2028}\x{2029}]|$)`)
 
 // WithImage replaces the workload's image in the YAML text of an Application. It also replaces the image of each
 // worker, job, migration and sidecar that uses the same image as the workload. All other text, including comments and
@@ -19,9 +23,8 @@ func WithImage(manifest, image string) (string, error) {
 	}
 	// Replace from right to left, because a replacement shifts the columns of later images on the same line.
 	slices.SortFunc(nodes, func(a, b *yaml.Node) int { return b.Column - a.Column })
-	lines := strings.SplitAfter(manifest, "\n")
+	lines := yamlLine.FindAllString(manifest, -1)
 	for _, node := range nodes {
-		// The line number can be out of range, because YAML also counts characters other than "\n" as line breaks.
 		if node.Line <= len(lines) {
 			line := []rune(lines[node.Line-1])
 			column := min(node.Column-1, len(line))

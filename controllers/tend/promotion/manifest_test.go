@@ -18,6 +18,8 @@ func TestWithImage(t *testing.T) {
 			"spec: {workload: {sidecars: [{image: a}, {image: b}], image: a}, jobs: [{image: b, sidecars: [{image: a}]}]}",
 			"spec: {workload: {sidecars: [{image: " + image + "}, {image: b}], image: " + image + "}, " +
 				"jobs: [{image: b, sidecars: [{image: " + image + "}]}]}"},
+		"other line breaks": {"spec:\r\n  a: 'b\u2028    c'\r  workload: {image: a}\n",
+			"spec:\r\n  a: 'b\u2028    c'\r  workload: {image: " + image + "}\n"},
 		"on the next line": {"spec:\n  workload:\n    image: >-\n      example.com/app:1\n", "RepositoryRefused: the image in the repository's application.yaml cannot be updated, because spec.workload.image is not a plain string on one line. Correct the file on the base branch"},
 		"an alias":         {"image: &app example.com/app:1\nspec: {workload: {image: *app}}", "RepositoryRefused: the image in the repository's application.yaml cannot be updated, because spec.workload.image is not a plain string on one line. Correct the file on the base branch"},
 		"no image":         {"spec: {workload: {}}", "RepositoryRefused: the image in the repository's application.yaml cannot be updated, because its first document has no spec.workload.image. Correct the file on the base branch"},

@@ -12,11 +12,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/utils/ptr"
-	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
+	"git.ryuvia.com/niklas/terdut-operator/internal/yamltext"
 )
 
 // Proposal contains the files to commit and the text of the pull request for an accepted promotion request.
@@ -132,11 +132,11 @@ func manifestOf(source *unstructured.Unstructured, class *v1alpha1.AppClass, bas
 				"ask the platform team to shorten git.namespace in the AppClass",
 			namespace)
 	}
-	text, err := yaml.Marshal(production)
+	text, err := yamltext.Marshal(production)
 	if err = cmp.Or(err, checkPromotable(valuesOf(source), valuesOf(production))); err != nil {
 		return "", err
 	}
-	return WithImage(string(text), image)
+	return WithImage(text, image)
 }
 
 // summary returns the rows of the "Evidence" section in the pull request's description.

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/internal/yamltext"
 )
 
 // Blocks contains the database and volume sections of an Application spec that restore a backup. The user pastes them
@@ -85,9 +85,9 @@ func (b *Blocks) text(what string) string {
 		comments += "# Set the volume's storage and paths to their original values.\n"
 	}
 	// Marshalling these API types cannot fail.
-	content, _ := yaml.Marshal(b)
+	content, _ := yamltext.Marshal(b)
 	var out strings.Builder
-	for line := range strings.Lines(comments + string(content)) {
+	for line := range strings.Lines(comments + content) {
 		out.WriteString("  " + line)
 	}
 	return out.String()

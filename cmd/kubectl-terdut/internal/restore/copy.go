@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/internal/yamltext"
 )
 
 // maxNameLength is the maximum length of an Application's name, as enforced by the CRD.
@@ -141,6 +141,6 @@ func ManifestOf(app *steward.Application) *Manifest {
 // Text returns the manifest as YAML.
 func (m *Manifest) Text() string {
 	// Marshalling these API types cannot fail.
-	content, _ := yaml.Marshal(m)
-	return string(content)
+	content, _ := yamltext.Marshal(m)
+	return content
 }
