@@ -74,6 +74,7 @@ linters:
             - $gostd
             - github.com/oapi-codegen
             - git.ryuvia.com/niklas/terdut-operator/openapi/wire
+            - git.ryuvia.com/niklas/terdut-operator/internal/jsonlimit
         internal:
           files: ["**/controllers/internal/**"]
           list-mode: lax
