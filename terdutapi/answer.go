@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"mime"
 	"net/http"
 	"regexp"
@@ -144,14 +143,10 @@ func decode(resp *http.Response, err error, into any, missing func() string) err
 	if err != nil {
 		return err
 	}
-	var op operation
-	if read, ok := resp.Body.(*responseBody); ok {
-		op = read.op
-	}
-	body, err := io.ReadAll(resp.Body)
-	if err == nil {
-		err = json.Unmarshal(body, into)
-	}
+	// Every response has passed through the guard.
+	buffered := resp.Body.(*responseBody)
+	op, body := buffered.op, buffered.Bytes()
+	err = json.Unmarshal(body, into)
 	var mistyped *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &mistyped) && mistyped.Field != "":

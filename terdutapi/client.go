@@ -14,7 +14,7 @@
 // A Client provides these guarantees:
 //
 //   - The API key is only sent to the configured server, even if that server responds with a redirect.
-//   - The size of a response is limited to [MaxBody], or to [MaxList] for a list.
+//   - The size of a response is limited to [MaxBody], or to [MaxList] for a list, and to [MaxElements].
 //   - Errors are typed, and their messages never contain a key.
 //
 // The request and response types, [RawClient] and [ClientWithResponses] are generated from the OpenAPI document in
@@ -45,7 +45,11 @@ const (
 	MaxBody = 1 << 20
 
 	// MaxList is the maximum size in bytes of a response body that is a JSON array.
-	MaxList = 32 << 20
+	MaxList = 8 << 20
+
+	// MaxElements is the maximum number of elements in all arrays of a response together. Its objects may have ten times
+	// as many properties.
+	MaxElements = 50_000
 )
 
 // ErrUnusableKey is returned if the API key contains characters that cannot be sent in the Authorization header.

@@ -3,6 +3,7 @@ package terdutapi
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -16,6 +17,7 @@ import (
 	"strings"
 	"syscall"
 
+	"git.ryuvia.com/niklas/terdut-operator/internal/jsonlimit"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
@@ -74,7 +76,7 @@ type guard struct {
 // responseBody is the body of a successful response, which has been read into memory. It also carries the operation, so
 // that decoding errors can name it.
 type responseBody struct {
-	*bytes.Reader
+	*bytes.Buffer
 	op operation
 }
 
@@ -106,8 +108,8 @@ func (g *guard) Do(req *http.Request) (*http.Response, error) {
 	}
 	body, err := read(resp.Body)
 	switch {
-	case errors.Is(err, errTooLarge):
-		return nil, op.fail(resp.StatusCode, errTooLarge.Error())
+	case errors.Is(err, jsonlimit.ErrTooLarge):
+		return nil, op.fail(resp.StatusCode, err.Error())
 	case err != nil:
 		return nil, transportError(op, err)
 	}
@@ -117,7 +119,7 @@ func (g *guard) Do(req *http.Request) (*http.Response, error) {
 	if wire.TimeoutUnit != 0 {
 		body = wire.DecodeTimeouts(op.route(), body)
 	}
-	resp.Body = &responseBody{Reader: bytes.NewReader(body), op: op}
+	resp.Body = &responseBody{Buffer: bytes.NewBuffer(body), op: op}
 	return resp, nil
 }
 
@@ -138,22 +140,16 @@ func encodeTimeouts(op operation, req *http.Request) error {
 	return err
 }
 
-var errTooLarge = errors.New("the body is too large")
-
-// read reads and closes a response body. It returns errTooLarge if a JSON array exceeds MaxList bytes, or if any other
-// body exceeds MaxBody bytes.
+// read reads and closes a response body. It limits a JSON array to MaxList bytes, any other body to MaxBody bytes, and
+// both to MaxElements.
 func read(from io.ReadCloser) ([]byte, error) {
-	limit := MaxBody
+	limits := jsonlimit.Limits{Bytes: MaxBody, Elements: MaxElements}
 	buffered := bufio.NewReader(from)
 	if first, err := buffered.Peek(1); err == nil && first[0] == '[' {
-		limit = MaxList
+		limits.Bytes = MaxList
 	}
-	body, err := io.ReadAll(io.LimitReader(buffered, int64(limit)+1))
-	err = errors.Join(err, from.Close())
-	if err == nil && len(body) > limit {
-		return nil, errTooLarge
-	}
-	return body, err
+	body, err := limits.Read(buffered)
+	return body, cmp.Or(err, from.Close())
 }
 
 // checkRedirect is the client's redirect policy. It only follows redirects of GET requests to the same scheme, host and

@@ -137,3 +137,6 @@ exceptions:
     changes:
       - "terdutescalationrules.terdut.ryuvia.com/v1alpha1.spec.deletionPolicy: default changed from Delete to Orphan"
       - "terdutteams.terdut.ryuvia.com/v1alpha1.spec.deletionPolicy: default changed from Delete to Orphan"
+  - changelog: "A list from a terdut-server may now have at most"
+    changes:
+      - "terdutapi MaxList: value changed from 33554432 to 8388608"

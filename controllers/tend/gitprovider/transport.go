@@ -23,7 +23,6 @@ import (
 )
 
 const (
-	maxResponseSize = 16 << 20
 	// cachedResponses is the number of responses that are cached per account for conditional requests. maxCached is the
 	// size of the largest response body that is cached.
 	cachedResponses, maxCached = 1024, 64 << 10
@@ -139,7 +138,7 @@ func (t *transport) send(request *http.Request) (bufferedResponse, error) {
 	if err != nil {
 		return bufferedResponse{}, cmp.Or(context.Cause(ctx), err)
 	}
-	body, err := io.ReadAll(http.MaxBytesReader(nil, response.Body, maxResponseSize))
+	body, err := responseLimits.Read(response.Body)
 	if err != nil {
 		err = cmp.Or(context.Cause(ctx), err)
 	}

@@ -6,13 +6,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"net/http"
 	"net/url"
 	"strings"
 	"sync"
 	"time"
+
+	"git.ryuvia.com/niklas/terdut-operator/internal/jsonlimit"
 )
 
 const (
@@ -21,9 +22,11 @@ const (
 	// pastDayTTL is how long the costs of a day that has ended are cached.
 	pastDayTTL = 24 * time.Hour
 	// failureTTL is how long an error is cached before the request is retried.
-	failureTTL      = time.Minute
-	maxResponseSize = 32 << 20
+	failureTTL = time.Minute
 )
+
+// responseLimits allows for about 10,000 namespaces, each of which has up to 100 properties.
+var responseLimits = jsonlimit.Limits{Bytes: 32 << 20, Elements: 100_000}
 
 // ErrNoCosts means that OpenCost reported no namespace, or a cost of zero for all of them. A running cluster always
 // costs something, so OpenCost lacks either its metrics or its prices.
@@ -110,7 +113,10 @@ func (c *Cache) read(ctx context.Context, server string, begin, end time.Time) (
 			TotalCost *float64 `json:"totalCost"`
 		} `json:"data"`
 	}
-	err = json.NewDecoder(io.LimitReader(response.Body, maxResponseSize)).Decode(&body)
+	raw, err := responseLimits.Read(response.Body)
+	if err == nil {
+		err = json.Unmarshal(raw, &body)
+	}
 	switch {
 	case response.StatusCode != http.StatusOK:
 		return nil, fmt.Errorf("OpenCost responded with %s: %.200s", response.Status, body.Message)

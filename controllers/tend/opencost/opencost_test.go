@@ -41,7 +41,9 @@ func TestAnswers(t *testing.T) {
 		"an error as text":   {`400 bad window`, "OpenCost responded with 400 Bad Request: "},
 		"something else":     {`<html>`, "read the response from OpenCost: invalid character '<' looking for beginning of value"},
 		"two sets of a day":  {`{"code":200,"data":[{"a":{"totalCost":1}},{"a":{"totalCost":2}}]}`, "map[a:3]"},
-		"a proxy's 200 page": {``, "read the response from OpenCost: EOF"},
+		"a proxy's 200 page": {``, "read the response from OpenCost: unexpected end of JSON input"},
+		"too many elements": {`{"code":200,"data":[` + strings.Repeat("{},", 100_000) + `{}]}`,
+			"read the response from OpenCost: the body is too large: it has more than 100000 list elements"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			address, _ := server(t, c.response)

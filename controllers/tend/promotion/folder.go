@@ -54,6 +54,28 @@ type Evidence struct {
 	DeclaredBy string `json:"declaredBy,omitempty"`
 }
 
+// A file from Git is parsed only within these limits. Each separator can introduce a YAML or JSON value, which takes
+// several hundred bytes once it is parsed. An Application that the API server can store is smaller than maxFileSize.
+const (
+	maxFileSize   = 2 << 20
+	maxSeparators = 100_000
+	separators    = ",:-?[{"
+)
+
+// CheckFile returns an error if a file from an App's folder is too large to parse.
+func CheckFile(name, content string) error {
+	count := 0
+	for _, separator := range separators {
+		count += strings.Count(content, string(separator))
+	}
+	if len(content) <= maxFileSize && count <= maxSeparators {
+		return nil
+	}
+	return reject(v1alpha1.ReasonRepositoryRefused,
+		"the repository's %s is larger than %d MiB, or has more than %d of the characters %q. Make the file smaller",
+		name, maxFileSize>>20, maxSeparators, separators)
+}
+
 // Digest returns a hash of the names and contents of the folder's files.
 func (f Folder) Digest() string { return digest(f) }
 

@@ -58,6 +58,9 @@ func readFolder(ctx context.Context, repository gitprovider.Repository, ref, dir
 	for _, name := range promotion.Files {
 		file, err := repository.File(ctx, ref, path.Join(directory, name))
 		if err == nil {
+			err = promotion.CheckFile(name, file.Content)
+		}
+		if err == nil {
 			f.Folder[name], f.versions[name] = file.Content, file.Version
 		} else if gitprovider.IgnoreNotFound(err) != nil {
 			return f, err

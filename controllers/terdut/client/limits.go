@@ -186,6 +186,8 @@ func (c *Clients) network(roots *x509.CertPool) http.RoundTripper {
 		MaxIdleConnsPerHost: 16,
 		IdleConnTimeout:     90 * time.Second,
 		TLSHandshakeTimeout: callTimeout,
+		// The default of 10 MB allows a million headers.
+		MaxResponseHeaderBytes: 64 << 10,
 	}
 	// With a proxy, the operator only connects to the proxy and cannot check the server's IP address. The proxy is then
 	// responsible for blocking forbidden addresses.

@@ -67,6 +67,9 @@ func list[T any](ctx context.Context, r repository, number int64, what string) (
 			return all, err
 		}
 		all = append(all, items...)
+		if err = gitprovider.CheckLength(len(all)); err != nil {
+			return nil, err
+		}
 	}
 }
 

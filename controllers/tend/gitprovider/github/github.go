@@ -138,7 +138,8 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 
 func (r repository) ChangedPaths(ctx context.Context, number int64) ([]string, error) {
 	var paths []string
-	for file, err := range r.api.PullRequests.ListFilesIter(ctx, r.owner, r.name, int(number), &github.ListOptions{PerPage: pageSize}) {
+	files := r.api.PullRequests.ListFilesIter(ctx, r.owner, r.name, int(number), &github.ListOptions{PerPage: pageSize})
+	for file, err := range gitprovider.Limited(files) {
 		if err != nil {
 			return nil, err
 		}
@@ -169,7 +170,8 @@ func (r repository) Parents(ctx context.Context, sha string) (parents []string, 
 // requests changes or was dismissed. This relies on GitHub returning reviews in chronological order.
 func (r repository) Approvals(ctx context.Context, number int64, commits ...string) (sets.Set[string], error) {
 	names := sets.New[string]()
-	for review, err := range r.api.PullRequests.ListReviewsIter(ctx, r.owner, r.name, int(number), &github.ListOptions{PerPage: pageSize}) {
+	reviews := r.api.PullRequests.ListReviewsIter(ctx, r.owner, r.name, int(number), &github.ListOptions{PerPage: pageSize})
+	for review, err := range gitprovider.Limited(reviews) {
 		switch state := review.GetState(); {
 		case err != nil:
 			return nil, err

@@ -139,14 +139,17 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 func username(user *gitlab.BasicUser) string { return ptr.Deref(user, gitlab.BasicUser{}).Username }
 
 func (r repository) ChangedPaths(ctx context.Context, number int64) ([]string, error) {
-	diffs, err := gitlab.ScanAndCollect(func(page gitlab.PaginationOptionFunc) ([]*gitlab.MergeRequestDiff, *gitlab.Response, error) {
+	diffs := gitlab.Scan2(func(page gitlab.PaginationOptionFunc) ([]*gitlab.MergeRequestDiff, *gitlab.Response, error) {
 		return r.api.MergeRequests.ListMergeRequestDiffs(r.project, number, nil, page, gitlab.WithContext(ctx))
 	})
 	var paths []string
-	for _, diff := range diffs {
+	for diff, err := range gitprovider.Limited(diffs) {
+		if err != nil {
+			return nil, err
+		}
 		paths = append(paths, diff.NewPath, diff.OldPath)
 	}
-	return slices.Compact(paths), err
+	return slices.Compact(paths), nil
 }
 
 func (repository) MergeBase(_ context.Context, pull gitprovider.PullRequest) (string, error) {
