@@ -176,18 +176,48 @@ var reference = regexp.MustCompile(`(?i)([#!]|\bG[HL]-|/(?:issues|incident|pulls
 // Each row is a single indented line, which Git servers render as code. This prevents user input from creating links,
 // or from triggering GitLab's quick actions, which must be at the start of a line.
 func section(heading string, rows [][2]string) string {
-	const maxRows = 40
-	text := ""
-	for _, row := range rows[:min(len(rows), maxRows)] {
-		if value := strings.Join(strings.Fields(row[1]), " "); value != "" {
-			text += fmt.Sprintf("    %-24s%s\n", row[0], reference.ReplaceAllString(credential.ReplaceAllString(value, "***"), "$1$3 $2$4"))
-		}
-	}
-	if len(rows) > maxRows {
-		text += fmt.Sprintf("    and %d more\n", len(rows)-maxRows)
-	}
-	if text == "" {
+	// Five sections of this size fit into GitHub's limit of 65,536 characters.
+	const maxBytes = 12_000
+	rows = slices.DeleteFunc(slices.Clone(rows), func(row [2]string) bool { return strings.TrimSpace(row[1]) == "" })
+	if len(rows) == 0 {
 		return ""
 	}
+	text := table(rows)
+	for most := len(rows) - 1; len(text) > maxBytes && most > 0; most = most * 3 / 4 {
+		text = table(abridge(rows, most))
+	}
 	return heading + ":\n\n" + text + "\n"
+}
+
+// table aligns the values of the rows, and removes credentials and references from them.
+func table(rows [][2]string) string {
+	width := 22
+	for _, row := range rows {
+		width = max(width, len(row[0]))
+	}
+	var text strings.Builder
+	for _, row := range rows {
+		value := credential.ReplaceAllString(strings.Join(strings.Fields(row[1]), " "), "***")
+		fmt.Fprintf(&text, "    %-*s  %s\n", width, row[0], reference.ReplaceAllString(value, "$1$3 $2$4"))
+	}
+	return text.String()
+}
+
+// abridge keeps at most the given number of rows for each label, and adds a row that counts the others. Many rows with
+// one label therefore never displace the rows with another label.
+func abridge(rows [][2]string, most int) (kept [][2]string) {
+	total, seen := map[string]int{}, map[string]int{}
+	for _, row := range rows {
+		total[row[0]]++
+	}
+	for _, row := range rows {
+		label := row[0]
+		switch seen[label]++; {
+		case seen[label] <= most:
+			kept = append(kept, row)
+		case seen[label] == most+1:
+			kept = append(kept, [2]string{label, fmt.Sprintf("and %d more", total[label]-most)})
+		}
+	}
+	return kept
 }

@@ -213,3 +213,35 @@ func TestAllVariablesAreListed(t *testing.T) {
 	}
 	f.Expect(Propose(&f.app, &f.class, contents, nil)).To(HaveField("Body", ContainSubstring(strings.Join(contents.SecretKeys, ", "))))
 }
+
+func TestTableIsComplete(t *testing.T) {
+	f := newFixture(t)
+	describe := func(configMaps int) string {
+		sources := "{secretRef: {name: needed}}"
+		for i := range configMaps {
+			sources += fmt.Sprintf(", {configMapRef: {name: settings-%04d}}", i)
+		}
+		f.set("workload.envFrom", "["+sources+"]")
+		p, err := f.propose()
+		f.Expect(err).NotTo(HaveOccurred())
+		f.Expect(p.Body).To(MatchRegexp(`\n +Secret +needed\n`))
+		return p.Body
+	}
+	f.set("workload.apiToken", "true")
+	f.Expect(describe(100)).To(And(
+		ContainSubstring("    Kubernetes API permissions for  ServiceAccount shop\n"),
+		ContainSubstring("    ConfigMap                       settings-0099\n"),
+		Not(MatchRegexp(`and \d+ more`))))
+
+	long := describe(2000)
+	f.Expect(len(long)).To(BeNumerically("<", 65_536))
+	f.Expect(long).To(MatchRegexp(`\n +ConfigMap +and %d more\n`, 2000-strings.Count(long, " settings-")))
+}
+
+func TestLargeFilesAreNotParsed(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(CheckFile(ManifestFile, "a: "+strings.Repeat("b", 1<<20))).To(Succeed())
+	for _, content := range []string{"a: " + strings.Repeat("b", 2<<20), "[" + strings.Repeat("a,", 100_000) + "]"} {
+		g.Expect(CheckFile(ManifestFile, content)).To(MatchError(ContainSubstring("application.yaml is larger than 2 MiB")))
+	}
+}
