@@ -36,29 +36,23 @@ spec:
     ` + fields
 }
 
+// processes returns a list of workers or jobs with the given fields, for use after the fields of [withWorkload].
+func processes(list string, count int, fields string) string {
+	text := "\n  " + list + ":"
+	for i := range count {
+		text += fmt.Sprintf("\n  - {name: %s-%d, %s}", list, i, fields)
+	}
+	return text
+}
+
 // TestLarge checks the operator's memory use for Applications with large Secrets and files, both while they are created
 // and after an operator restart.
 func TestLarge(t *testing.T) {
 	t.Run("secrets", func(t *testing.T) {
-		// Each Application mounts this many Secrets of 1 MB.
-		const each = 10
-		n := scaled(10)
-		c := newApplicationCluster(t, 0)
-		c.parallel(n*each, func(i int) error {
-			name := fmt.Sprintf("large-%04d-%d", i/each, i%each)
-			secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-			secret.Data = map[string][]byte{"model": make([]byte, 1e6)}
-			_, _ = rand.Read(secret.Data["model"]) // never fails
-			return c.Admin.Create(t.Context(), secret)
-		})
-		var mounts []string
-		for i := range each {
-			mounts = append(mounts, fmt.Sprintf("/run/%d: large-%%04[1]d-%d", i, i))
-		}
-		// The operator reads each Secret once for its keys. It reads it again to compute the hash if the values are no
-		// longer in memory.
-		l := load{module: "steward", n: n, manifest: withWorkload("secretFiles: {" + strings.Join(mounts, ", ") + "}"), restartReads: 2 * each}
-		c.countLarge(newReport(t, "large-secrets"), l)
+		countLargeSecrets(t, "large-secrets", scaled(10), 10, 0)
+	})
+	t.Run("shared-secrets", func(t *testing.T) {
+		countLargeSecrets(t, "large-shared-secrets", 1, 16, 15)
 	})
 	t.Run("files", func(t *testing.T) {
 		// An Application with large files is read from the API server in every reconcile. The budget is above 1 because
@@ -67,6 +61,27 @@ func TestLarge(t *testing.T) {
 		l := load{module: "steward", n: scaled(100), manifest: manifest, restartReads: 1, restRequests: 1.2}
 		newApplicationCluster(t, 0).countLarge(newReport(t, "large-files"), l)
 	})
+}
+
+// countLargeSecrets checks n Applications, each of which mounts its own Secrets of 1 MB in its workload and workers.
+func countLargeSecrets(t *testing.T, name string, n, each, workerCount int) {
+	c := newApplicationCluster(t, 0)
+	c.parallel(n*each, func(i int) error {
+		name := fmt.Sprintf("large-%04d-%d", i/each, i%each)
+		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+		secret.Data = map[string][]byte{"model": make([]byte, 1e6)}
+		_, _ = rand.Read(secret.Data["model"]) // never fails
+		return c.Admin.Create(t.Context(), secret)
+	})
+	var mounts []string
+	for i := range each {
+		mounts = append(mounts, fmt.Sprintf("/run/%d: large-%%04[1]d-%d", i, i))
+	}
+	// The operator reads each Secret once for its keys. It reads it again to compute the hash if the values are no
+	// longer in memory.
+	manifest := withWorkload("secretFiles: {" + strings.Join(mounts, ", ") + "}" + processes("workers", workerCount, ""))
+	l := load{module: "steward", n: n, manifest: manifest, restartReads: float64(2 * each)}
+	c.countLarge(newReport(t, "%s", name), l)
 }
 
 // TestCrowdedCluster checks the operator's memory use after a restart in a cluster with many unrelated Secrets and

@@ -123,16 +123,26 @@ func (c *SourceCache) Values(ctx context.Context, v *SourceVersion) (SourceData,
 // Derive returns the result of compute and caches it if there is no error. The inputs parameter is the cache key, so it
 // must identify everything that the result depends on, such as the versions of the Secrets that compute reads.
 func (c *SourceCache) Derive(inputs []byte, compute func() (string, error)) (string, error) {
+	if result, found := c.derived(inputs); found {
+		return result, nil
+	}
+	result, err := compute()
+	if err != nil {
+		return "", err
+	}
+	c.results.Set(sha256.Sum256(inputs), result, c.ttl)
+	return result, nil
+}
+
+// derived returns the cached result of [SourceCache.Derive] for the inputs, and postpones its expiry.
+func (c *SourceCache) derived(inputs []byte) (string, bool) {
 	key := sha256.Sum256(inputs)
 	result, found := c.results.Get(key)
 	if !found {
-		var err error
-		if result, err = compute(); err != nil {
-			return "", err
-		}
+		return "", false
 	}
 	c.results.Set(key, result, c.ttl)
-	return result.(string), nil
+	return result.(string), true
 }
 
 // fetch reads a Secret or ConfigMap and caches its values. The version that it returns may be newer than the wanted

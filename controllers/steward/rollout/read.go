@@ -3,7 +3,6 @@ package rollout
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -13,7 +12,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // ReadEarlier adds an earlier revision to the snapshot if it may have to run instead of the revision in the spec. It
@@ -55,22 +53,19 @@ func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 func ReadEarlierHashes(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
 ) error {
+	var all []live.Hashed
 	for ref, uses := range choice.earlierHashes(app, snap) {
-		sum, err := reader.HashValues(ctx, app, snap, uses, ref.Name)
-		if err != nil {
-			return err
-		}
-		secrets := slices.DeleteFunc(uses, func(use spec.Use) bool { return use.Kind != kinds.Secret })
-		secretsSum, err := reader.HashValues(ctx, app, snap, secrets, ref.Name)
-		if err != nil {
-			return err
-		}
+		all = append(all, live.Hashed{Deployment: ref.Name, Uses: uses}.WithSecretsOnly()...)
+	}
+	sums, err := reader.HashValues(ctx, app, snap, all...)
+	for i := 0; i < len(sums); i += 2 {
+		ref := kinds.Deployment.Named(all[i].Deployment)
 		existing := snap.PodsOf(app, ref)
-		existing.EarlierHash = sum
-		existing.EarlierSecretsHash = secretsSum
+		existing.EarlierHash = sums[i]
+		existing.EarlierSecretsHash = sums[i+1]
 		snap.SetPods(app, ref, existing)
 	}
-	return nil
+	return err
 }
 
 // readContent reads the ControllerRevision with the given number into snap.Revisions.Content.

@@ -24,11 +24,11 @@ type Facts struct {
 // Read fills in the facts about the cache, and records in the snapshot which keys the cache's Secret contains.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	service := spec.Cache(app)
-	hash, err := reader.HashValues(ctx, app, snap, spec.CacheUses(app), service.Name)
+	sums, err := reader.HashValues(ctx, app, snap, live.Hashed{Deployment: service.Name, Uses: spec.CacheUses(app)})
 	if err != nil {
 		return err
 	}
-	facts.Pods = live.Pods{Deployment: snap.OwnedDeployment(service.Name), Hash: hash}
+	facts.Pods = live.Pods{Deployment: snap.OwnedDeployment(service.Name), Hash: sums[0]}
 	facts.Policy = snap.Children[spec.NetworkPolicyOf(app, service)]
 	return live.Decode(snap.Owned(kinds.RedisFailover.Named(service.Name)), &facts.Failover)
 }

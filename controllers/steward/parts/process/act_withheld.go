@@ -27,7 +27,9 @@ import (
 func ReplaceOutdatedPods(
 	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, results child.Results,
-) (errs error) {
+) error {
+	var trackers []*tracker
+	var hashed []live.Hashed
 	for i := range results {
 		res := &results[i]
 		isProcess := res.Condition == v1alpha1.ConditionWorkloadReady || res.Condition == v1alpha1.ConditionWorkersReady
@@ -39,8 +41,18 @@ func ReplaceOutdatedPods(
 		if deployment == nil || (!isHeld && deployment.Annotations[annotationWithheld] == "") {
 			continue
 		}
-		t := &tracker{reader: reader, w: w, app: app, snap: snap, result: res, deployment: deployment}
-		errs = errors.Join(errs, t.track(ctx, isHeld))
+		t := &tracker{reader: reader, w: w, app: app, snap: snap, result: res, deployment: deployment, isHeld: isHeld}
+		trackers = append(trackers, t)
+		uses := rollout.HashedLiveUses(app, snap, res.Ref)
+		hashed = append(hashed, live.Hashed{Deployment: res.Name, Uses: uses}.WithSecretsOnly()...)
+	}
+	sums, errs := reader.HashValues(ctx, app, snap, hashed...)
+	if errs != nil {
+		return errs
+	}
+	for i, t := range trackers {
+		all, secrets := 2*i, 2*i+1
+		errs = errors.Join(errs, t.track(ctx, values{All: sums[all], Secrets: sums[secrets]}, hashed[secrets].Uses))
 	}
 	return errs
 }
@@ -53,25 +65,18 @@ type tracker struct {
 	snap       *live.Snapshot
 	result     *child.Result
 	deployment *appsv1.Deployment
+	isHeld     bool
 }
 
-func (t *tracker) track(ctx context.Context, isHeld bool) error {
-	uses := rollout.HashedLiveUses(t.app, t.snap, t.result.Ref)
-	secrets := slices.DeleteFunc(slices.Clone(uses), func(use spec.Use) bool { return use.Kind != kinds.Secret })
-	allHash, allErr := t.reader.HashValues(ctx, t.app, t.snap, uses, t.deployment.Name)
-	secretsHash, secretsErr := t.reader.HashValues(ctx, t.app, t.snap, secrets, t.deployment.Name)
-	if err := errors.Join(allErr, secretsErr); err != nil {
-		return err
-	}
-	current := values{All: allHash, Secrets: secretsHash}
+func (t *tracker) track(ctx context.Context, current values, secrets []spec.Use) error {
 	recorded := periodsOf(t.deployment)
 	rolledOut := t.deployment.Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash]
 	isUnchanged := rolledOut == current.All || rolledOut == t.snap.PodsOf(t.app, t.result.Ref).Hash
 	switch {
-	case isHeld && !isUnchanged:
+	case t.isHeld && !isUnchanged:
 		return t.record(ctx, recorded.withCurrent(current, t.snap.Now))
 	// A rollout replaces the pods anyway. The periods are kept in case it is rolled back.
-	case isHeld, isRollingOut(t.deployment):
+	case t.isHeld, isRollingOut(t.deployment):
 		return t.record(ctx, recorded.closed(t.snap.Now))
 	case len(recorded) == 0:
 		return t.record(ctx, nil)
