@@ -56,6 +56,16 @@ func TestRenderNamesAllMistakes(t *testing.T) {
 	g.Expect(stdout).To(BeEmpty())
 }
 
+func TestRenderRejectsAnOversizedApplication(t *testing.T) {
+	g := NewWithT(t)
+	workload := "  workload: {image: a, env: [{name: A, value: " + strings.Repeat("x", 750_000) + "}]}\n"
+	inDirectory(t, map[string]string{"shop.yaml": shop + workload + "  workers: [{name: a}, {name: b}]\n"})
+	stdout, stderr, err := execute("render -f shop.yaml")
+	g.Expect(err).To(MatchError("the manifest has 1 mistake"))
+	g.Expect(stderr).To(HavePrefix("shop.yaml: Application default/shop\n  the objects of this Application would exceed 2 MiB"))
+	g.Expect(stdout).To(BeEmpty())
+}
+
 func TestRenderNamesAFractionOnce(t *testing.T) {
 	inDirectory(t, map[string]string{"shop.yaml": shop + "  workload: {image: a, resources: {limits: {cpu: 0.5}}}\n"})
 	_, stderr, _ := execute("render -f shop.yaml")

@@ -53,6 +53,7 @@ type Reconciler struct {
 	reader *live.Reader
 
 	outdated outdatedKinds
+	fitting  fittingSpecs
 }
 
 // Reconcile implements reconcile.Reconciler.
@@ -70,6 +71,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	if err = w.AddFinalizer(ctx); err != nil {
 		return w.Finish(ctx, err)
+	}
+	if problem := r.fitting.check(app); problem != nil {
+		return w.Finish(ctx, r.reject(ctx, w, app, problem))
 	}
 	found := r.converge(ctx, w, app)
 	return w.Finish(ctx, found.Err, found.Conditions...)

@@ -13,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
@@ -34,6 +35,8 @@ type Settings struct {
 type comparison struct {
 	*previewer
 	before, after *outcome
+	// isStoredIgnored is true if the operator does not apply the stored spec at all.
+	isStoredIgnored bool
 }
 
 // Preview returns what the operator would do to each child if the stored Application were replaced by the desired one.
@@ -41,6 +44,9 @@ type comparison struct {
 func Preview(
 	ctx context.Context, cluster *preview.Cluster, settings *Settings, stored, desired *v1alpha1.Application,
 ) ([]preview.Change, error) {
+	if problem := application.CheckSize(desired); problem != nil {
+		return rejected(desired, problem)
+	}
 	if stored == nil {
 		stored = &v1alpha1.Application{
 			ObjectMeta: metav1.ObjectMeta{Namespace: desired.Namespace, Name: desired.Name},
@@ -70,7 +76,7 @@ func (p *previewer) changes(ctx context.Context, desired *v1alpha1.Application) 
 	if err != nil {
 		return nil, err
 	}
-	c := comparison{previewer: p, before: before, after: after}
+	c := comparison{previewer: p, before: before, after: after, isStoredIgnored: p.ignoresStored()}
 	changes := make([]preview.Change, len(after.results))
 	for i := range changes {
 		changes[i], err = c.rendered(ctx, &after.results[i])
@@ -126,7 +132,7 @@ func (c comparison) baseline(ctx context.Context, res *child.Result) *unstructur
 	}
 	// If the stored spec was not applied to a Deployment, the Deployment still has the pod template of an earlier spec.
 	// In that case, compare with the live template.
-	behind := old.Err != nil || c.before.held.Has(res.Ref) || c.stored.Annotations[v1alpha1.Domain+"/paused"] == "true"
+	behind := old.Err != nil || c.before.held.Has(res.Ref) || c.isStoredIgnored
 	deployment := c.before.snap.OwnedDeployment(res.Name)
 	if res.Kind == kinds.Deployment && deployment != nil && behind {
 		return preview.WithLiveTemplate(old.Object.(*appsv1ac.DeploymentApplyConfiguration), deployment)

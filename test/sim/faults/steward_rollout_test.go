@@ -47,6 +47,7 @@ func rolloutScenarios() []scenario {
 		return nil
 	})
 	scalingPaths := "{.spec.replicas} {.spec.strategy.type}"
+	oversize := patch(shopApplication, "spec: {workload: {env: [{name: A, value: "+strings.Repeat("a", 600_000)+"}]}}")
 	return []scenario{
 		{name: "rollout-fails", before: running.and(extendTimeout), steps: steps{
 			release("starting"), expectCondition(shopApplication, "Ready", "False RolloutInProgress"),
@@ -132,6 +133,18 @@ func rolloutScenarios() []scenario {
 				"workload: {env: [{name: A, value: "+strings.Repeat("a", 300_000)+"}]}}"),
 			expectReady(shopApplication), expectMessage("WorkloadReady", "larger than 1 MiB"),
 			expectAbsent(controllerRevision(2)),
+		}},
+		{name: "oversized-spec-changes-nothing", before: running.and(saveTemplate()), steps: steps{
+			oversize, expectCondition(shopApplication, "Stalled", "True Invalid"), expectTemplateUnchanged(),
+			expectAbsent(controllerRevision(2)),
+			suspendShop(), expectField(shopDeployment, "{.spec.replicas}", "0"),
+			expectField(workerDeployment, "{.spec.replicas}", "0"), expectField(tidyCronJob, "{.spec.suspend}", "true"),
+			patch(shopApplication, "spec: {suspended: false, workload: {env: null}}"), expectReady(shopApplication),
+			expectField(workerDeployment, "{.spec.replicas}", "1"), expectField(tidyCronJob, "{.spec.suspend}", "false"),
+			expectTemplateUnchanged(),
+		}},
+		{name: "oversized-application-is-deleted", before: running.and(oversize), steps: steps{
+			remove(shopApplication), expectAbsent(shopApplication), expectRetained(databaseCluster),
 		}},
 		{
 			name: "first-job-restarts-nothing",
