@@ -144,7 +144,7 @@ func rolloutScenarios() []scenario {
 			expectTemplateUnchanged(),
 		}},
 		{name: "oversized-application-is-deleted", before: running.and(oversize), steps: steps{
-			remove(shopApplication), expectAbsent(shopApplication), expectRetained(databaseCluster),
+			remove(shopApplication), expectAbsent(shopApplication, databaseCluster),
 		}},
 		{
 			name: "first-job-restarts-nothing",
