@@ -40,6 +40,8 @@ type cluster struct {
 	*testenv.Env
 	t       *testing.T
 	started time.Time
+	// limit restricts the memory of operator processes. It is nil for no limit.
+	limit *memoryLimit
 }
 
 func newCluster(t *testing.T, kube ...string) *cluster {

@@ -48,7 +48,7 @@ func (c *cluster) startOperator(flags ...string) *operator {
 	c.Expect(err).NotTo(HaveOccurred())
 	o := &operator{cluster: c, metrics: process.FreeAddress("127.0.0.1"), earlier: len(c.audited())}
 	flags = append(flags, "--kubeconfig="+c.Plane.AdminKubeconfig(), "--metrics-bind-address="+o.metrics, "--health-probe-bind-address=0")
-	o.process, err = process.Start(exec.Command(path, flags...))
+	o.process, err = process.Start(c.limit.command(path, flags...))
 	c.Expect(err).NotTo(HaveOccurred())
 	o.memory = sampleMemory(o.process)
 	c.t.Cleanup(o.stop)
