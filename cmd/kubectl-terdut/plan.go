@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/plan"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
@@ -136,7 +137,7 @@ func (p *plugin) planOne(
 	change := plan.Compare(stored, m.Unstructured)
 	p.recordSevere(m.Key(), m.NewNotes(stored)...)
 	p.recordSevere(m.Key(), change.Warnings()...)
-	isAdopting := m.GetAnnotations()[steward.AnnotationAdopt] == "true"
+	isAdopting := spec.HasAdoptAnnotation(m)
 	if !plan.HasChildren(m.Unstructured) || (change.IsEmpty() && !hasRemarks(resource.New(stored)) && !isAdopting) {
 		return change, nil
 	}

@@ -11,9 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/compare"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
@@ -25,7 +25,7 @@ func CompareAdopted(
 	i := slices.IndexFunc(children, func(c preview.Change) bool {
 		return c.Kind == "Deployment" && c.Name == app.GetName() && c.Object != nil
 	})
-	if i < 0 || app.GetKind() != "Application" || app.GetAnnotations()[steward.AnnotationAdopt] != "true" {
+	if i < 0 || app.GetKind() != "Application" || !spec.HasAdoptAnnotation(app) {
 		return nil
 	}
 	before, err := readAdopted(ctx, cluster, client.ObjectKeyFromObject(app))
