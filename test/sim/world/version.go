@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"sync"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -18,6 +19,8 @@ import (
 type version struct {
 	*object
 	labels labels.Set
+	// mu guards the caches, because a plan reads concurrently.
+	mu sync.Mutex
 	// views caches the conversions of the object, keyed by the Go pointer type that a client requested. The cached
 	// objects must not be modified.
 	views map[reflect.Type]client.Object
@@ -58,6 +61,8 @@ func (v *version) copyInto(obj client.Object) error {
 
 // view returns the object converted to the given pointer type. The result is cached, so the caller must not modify it.
 func (v *version) view(as reflect.Type) (view client.Object, err error) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
 	if view = v.views[as]; view != nil {
 		return view, nil
 	}
