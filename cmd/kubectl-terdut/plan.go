@@ -10,12 +10,14 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/manifest"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/parallel"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/plan"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
@@ -65,24 +67,52 @@ func (p *plugin) namespaceOrDefault() string {
 	return cmp.Or(namespace, "default")
 }
 
+// plannedManifest is an object of the manifest, together with what the plan has found out about it.
+type plannedManifest struct {
+	manifest.Manifest
+	// stored is the object in the cluster, or nil if there is none.
+	stored *unstructured.Unstructured
+	// warnings and rejection are the API server's response to the dry run.
+	warnings  heldWarnings
+	rejection error
+
+	change plan.Change
+	// cluster is the view from which the children are predicted. It is nil if they need no prediction.
+	cluster  *preview.Cluster
+	flags    *operators.Settings
+	children []preview.Change
+	err      error
+}
+
 // changes computes what applying the manifests would change in the cluster. Resources that would not change are
-// omitted.
+// omitted. The requests are concurrent, but all output is produced afterwards, in the order of the manifests.
 func (p *plugin) changes(ctx context.Context, manifests []manifest.Manifest) ([]plan.Change, error) {
 	c, namespace, err := p.connect()
 	if err != nil {
 		return nil, err
 	}
-	stored := make([]*unstructured.Unstructured, len(manifests))
-	var planned []*unstructured.Unstructured
+	all := make([]*plannedManifest, len(manifests))
 	for i, m := range manifests {
-		if stored[i], err = p.admit(ctx, c, namespace, m, manifests); err != nil {
+		all[i] = &plannedManifest{Manifest: m}
+		if !m.IsOurs() {
+			continue
+		}
+		if err = p.place(m, namespace); err != nil {
 			return nil, fmt.Errorf("%s %s: %w", m.GetKind(), m.GetName(), err)
 		}
-		planned = append(planned, m.DeepCopy())
-		planned[i].SetNamespace(cmp.Or(m.GetNamespace(), namespace))
 	}
-	running, err := operators.List(ctx, c)
-	if err != nil && !apierrors.IsForbidden(err) {
+	var readWarnings heldWarnings
+	ctx = readWarnings.hold(ctx)
+	var running []operators.Operator
+	err = parallel.Do(
+		func() error { return p.admit(ctx, c, all) },
+		func() (listErr error) {
+			if running, listErr = operators.List(ctx, c); apierrors.IsForbidden(listErr) {
+				return nil
+			}
+			return listErr
+		})
+	if err != nil {
 		return nil, err
 	}
 	p.stopWaiting()
@@ -91,76 +121,126 @@ func (p *plugin) changes(ctx context.Context, manifests []manifest.Manifest) ([]
 			p.warn(skew)
 		}
 	}
-	cluster := plan.NewCluster(c, planned)
-	changes := []plan.Change{}
-	for i, m := range manifests {
-		change, err := p.planOne(ctx, cluster, running, stored[i], m)
+	predict(ctx, newCluster(c, namespace, manifests), running, all)
+	p.warn(slices.Sorted(slices.Values(readWarnings.texts))...)
+	return p.collectChanges(all)
+}
+
+// forEach calls work for several manifests at a time, and stops at the first error. It does not return that error,
+// because the caller first prints the remarks about all earlier manifests.
+func forEach(all []*plannedManifest, work func(*plannedManifest) error) {
+	_, _ = parallel.Map(all, func(m *plannedManifest) (struct{}, error) { return struct{}{}, work(m) })
+}
+
+// admit runs a server-side dry run for each of the operator's resources, and overwrites its manifest with the result.
+func (p *plugin) admit(ctx context.Context, c client.Client, all []*plannedManifest) error {
+	namespaces := sets.New[string]()
+	for _, m := range all {
+		if m.GetKind() == "Namespace" {
+			namespaces.Insert(m.GetName())
+		}
+	}
+	awaitsNamespace := func(m *plannedManifest) bool {
+		return apierrors.IsNotFound(m.rejection) && namespaces.Has(m.GetNamespace())
+	}
+	forEach(all, func(m *plannedManifest) error {
+		if m.IsOurs() {
+			m.stored, m.rejection = plan.DryRun(m.warnings.hold(ctx), c, m.Unstructured)
+		}
+		if awaitsNamespace(m) {
+			return nil
+		}
+		return m.rejection
+	})
+	for _, m := range all {
+		for _, text := range m.warnings.texts {
+			p.warn(m.Key() + ": " + text)
+		}
+		var err error
+		switch {
+		case awaitsNamespace(m):
+			// The API server cannot validate an object in a namespace that does not exist yet, so validate it locally.
+			m.stored = nil
+			err = p.check(ctx, m.Manifest)
+		case m.rejection != nil:
+			err = p.explainRejection(ctx, m.Manifest, m.rejection)
+		}
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", m.Key(), err)
+			return fmt.Errorf("%s %s: %w", m.GetKind(), m.GetName(), err)
 		}
-		if !change.IsEmpty() {
-			changes = append(changes, change)
+	}
+	return nil
+}
+
+// newCluster returns a view of the cluster in which the manifests are about to be applied.
+func newCluster(c client.Client, namespace string, manifests []manifest.Manifest) *preview.Cluster {
+	planned := make([]*unstructured.Unstructured, len(manifests))
+	for i, m := range manifests {
+		planned[i] = m.DeepCopy()
+		planned[i].SetNamespace(cmp.Or(m.GetNamespace(), namespace))
+	}
+	return plan.NewCluster(c, planned)
+}
+
+// predict compares each manifest with the stored object, and predicts the changes to its children.
+func predict(ctx context.Context, cluster *preview.Cluster, running []operators.Operator, all []*plannedManifest) {
+	for _, m := range all {
+		if !m.IsOurs() {
+			m.change = plan.Skip(m.Unstructured)
+			continue
 		}
+		m.change = plan.Compare(m.stored, m.Unstructured)
+		isQuiet := m.change.IsEmpty() && !hasRemarks(resource.New(m.stored)) && !spec.HasAdoptAnnotation(m)
+		if !plan.HasChildren(m.Unstructured) || isQuiet {
+			continue
+		}
+		m.cluster = cluster.Fork(m.GetNamespace())
+		if responsible := operators.Of(running, resource.KindOf(m.GetKind()), m.GetNamespace()); len(responsible) > 0 {
+			m.flags = responsible[0].Settings()
+		}
+	}
+	forEach(all, func(m *plannedManifest) error {
+		if m.cluster == nil {
+			return nil
+		}
+		var err error
+		m.children, err = plan.Children(ctx, m.cluster, m.flags, m.stored, m.Unstructured)
+		if err == nil {
+			err = plan.CompareAdopted(ctx, m.cluster, m.Unstructured, m.children)
+		}
+		// The children of an unchanged resource are rendered only to print their warnings, so an error is ignored.
+		if !m.change.IsEmpty() {
+			m.err = err
+		}
+		return m.err
+	})
+}
+
+// collectChanges prints the remarks about the manifests, and returns the changes that are not empty.
+func (p *plugin) collectChanges(all []*plannedManifest) ([]plan.Change, error) {
+	changes := []plan.Change{}
+	for _, m := range all {
+		if m.IsOurs() {
+			p.recordSevere(m.Key(), m.NewNotes(m.stored)...)
+			p.recordSevere(m.Key(), m.change.Warnings()...)
+			p.remarkOnChildren(m.Manifest, m.children)
+		}
+		if m.err != nil {
+			return nil, fmt.Errorf("%s: %w", m.Key(), m.err)
+		}
+		if m.change.IsEmpty() {
+			continue
+		}
+		if m.cluster != nil {
+			m.change.Unseen = m.cluster.Unseen()
+			if m.flags == nil {
+				m.change.Unseen = append(m.change.Unseen, plan.OperatorFlags)
+			}
+			m.change.SetChildren(m.children)
+		}
+		changes = append(changes, m.change)
 	}
 	return changes, nil
-}
-
-// admit runs a server-side dry run for one of the operator's resources, and overwrites m with the result. It returns
-// the object that is currently stored, or nil if there is none. It does nothing for objects of other API groups.
-func (p *plugin) admit(
-	ctx context.Context, c client.Client, namespace string, m manifest.Manifest, all []manifest.Manifest,
-) (*unstructured.Unstructured, error) {
-	if !m.IsOurs() {
-		return nil, nil
-	}
-	if err := p.place(m, namespace); err != nil {
-		return nil, err
-	}
-	stored, err := plan.DryRun(withSubject(ctx, m.Key()), c, m.Unstructured)
-	isItsNamespace := func(o manifest.Manifest) bool { return o.GetKind() == "Namespace" && o.GetName() == m.GetNamespace() }
-	if apierrors.IsNotFound(err) && slices.ContainsFunc(all, isItsNamespace) {
-		// The API server cannot validate an object in a namespace that does not exist yet, so validate it locally.
-		return nil, p.check(ctx, m)
-	}
-	if err != nil {
-		return nil, p.explainRejection(ctx, m, err)
-	}
-	return stored, nil
-}
-
-func (p *plugin) planOne(
-	ctx context.Context, cluster *preview.Cluster, running []operators.Operator, stored *unstructured.Unstructured, m manifest.Manifest,
-) (plan.Change, error) {
-	if !m.IsOurs() {
-		return plan.Skip(m.Unstructured), nil
-	}
-	change := plan.Compare(stored, m.Unstructured)
-	p.recordSevere(m.Key(), m.NewNotes(stored)...)
-	p.recordSevere(m.Key(), change.Warnings()...)
-	isAdopting := spec.HasAdoptAnnotation(m)
-	if !plan.HasChildren(m.Unstructured) || (change.IsEmpty() && !hasRemarks(resource.New(stored)) && !isAdopting) {
-		return change, nil
-	}
-	var flags *operators.Settings
-	if responsible := operators.Of(running, resource.KindOf(m.GetKind()), m.GetNamespace()); len(responsible) > 0 {
-		flags = responsible[0].Settings()
-	}
-	all, err := plan.Children(ctx, cluster, flags, stored, m.Unstructured)
-	if err == nil {
-		err = plan.CompareAdopted(ctx, cluster, m.Unstructured, all)
-	}
-	change.Unseen = cluster.TakeUnseen()
-	p.remarkOnChildren(m, all)
-	if change.IsEmpty() {
-		// The resource does not change, so the plan does not list its child objects. They were rendered only to print
-		// their warnings, so a rendering error is ignored.
-		return change, nil
-	}
-	if flags == nil {
-		change.Unseen = append(change.Unseen, plan.OperatorFlags)
-	}
-	change.SetChildren(all)
-	return change, err
 }
 
 // hasRemarks reports whether the conditions of a resource contain a warning, or report a value that the operator

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"slices"
 	"sync"
 )
 
@@ -12,11 +13,25 @@ type serverWarnings struct {
 	seen   sync.Map
 }
 
-type subjectKey struct{}
+// heldWarnings collects the distinct warnings for concurrent requests, so that they can be printed in a stable order.
+type heldWarnings struct {
+	mu    sync.Mutex
+	texts []string
+}
 
-// withSubject returns a context that causes API server warnings to be prefixed with the given resource name.
-func withSubject(ctx context.Context, name string) context.Context {
-	return context.WithValue(ctx, subjectKey{}, name)
+type heldWarningsKey struct{}
+
+// hold returns a context whose API server warnings are added to h instead of being printed.
+func (h *heldWarnings) hold(ctx context.Context) context.Context {
+	return context.WithValue(ctx, heldWarningsKey{}, h)
+}
+
+func (h *heldWarnings) add(text string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if !slices.Contains(h.texts, text) {
+		h.texts = append(h.texts, text)
+	}
 }
 
 // HandleWarningHeaderWithContext implements rest.WarningHandlerWithContext.
@@ -26,8 +41,9 @@ func (w *serverWarnings) HandleWarningHeaderWithContext(ctx context.Context, cod
 	if code != ofKubernetes || text == "" || w.plugin.ignoresServerWarnings {
 		return
 	}
-	if subject, found := ctx.Value(subjectKey{}).(string); found {
-		text = subject + ": " + text
+	if held, found := ctx.Value(heldWarningsKey{}).(*heldWarnings); found {
+		held.add(text)
+		return
 	}
 	if _, isRepeated := w.seen.LoadOrStore(text, true); !isRepeated {
 		w.plugin.warn(text)

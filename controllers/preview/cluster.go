@@ -5,9 +5,13 @@ package preview
 import (
 	"cmp"
 	"context"
+	"errors"
+	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
+	"golang.org/x/sync/semaphore"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -21,29 +25,36 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
-// Cluster is the client.Reader that a preview uses. It reads each object from the API server only once, so that the old
+// If several previews read a namespace, one list of each kind replaces their individual requests. The length of that
+// list is limited, so that the cost of a preview does not depend on the number of unrelated objects.
+const (
+	minPreviewsToShare = 4
+	objectsPerPreview  = 12
+)
+
+// Cluster is the client.Reader that a preview uses. It sends each request to the API server only once, so that the old
 // and the new manifest are rendered from the same cluster state. An object that the user is not permitted to read is
 // called hidden, and is reported as not found.
+//
+// A Cluster is not safe for concurrent use. Give each preview its own [Cluster.Fork].
 type Cluster struct {
-	api     client.Client
+	// These fields are shared with all forks.
+	store   *store
 	scheme  *runtime.Scheme
-	results map[id]readResult
 	planned map[id]*unstructured.Unstructured
+	// forks counts the forks by namespace.
+	forks map[string]int64
+
+	assumed map[id]any
 	unseen  sets.Set[string]
+	// postponed collects the queries that [Cluster.Batch] has yet to send. It is nil outside of Batch.
+	postponed sets.Set[query]
 }
 
-// id identifies an object, or a list of objects if the name is empty.
+// id identifies an object.
 type id struct {
 	schema.GroupVersionKind
 	client.ObjectKey
-}
-
-// readResult is the cached result of reading an object or a list.
-type readResult struct {
-	// content is the object or list that was read. It is nil if the object does not exist or is hidden, unless
-	// [Cluster.Assume] has set it.
-	content any
-	hidden  bool
 }
 
 // NewCluster returns a Cluster that reads through the given client. If the client is nil, every object is treated as
@@ -51,8 +62,12 @@ type readResult struct {
 // together.
 func NewCluster(api client.Client, scheme *runtime.Scheme, planned []*unstructured.Unstructured) *Cluster {
 	c := &Cluster{
-		api: api, scheme: scheme,
-		results: map[id]readResult{}, planned: map[id]*unstructured.Unstructured{}, unseen: sets.New[string](),
+		store:   &store{api: api, slots: semaphore.NewWeighted(maxRequests)},
+		scheme:  scheme,
+		planned: map[id]*unstructured.Unstructured{},
+		forks:   map[string]int64{},
+		assumed: map[id]any{},
+		unseen:  sets.New[string](),
 	}
 	for _, o := range planned {
 		c.planned[id{o.GroupVersionKind(), client.ObjectKeyFromObject(o)}] = o
@@ -60,37 +75,124 @@ func NewCluster(api client.Client, scheme *runtime.Scheme, planned []*unstructur
 	return c
 }
 
+// Fork returns a Cluster for the preview of one resource in the given namespace. Forks share the responses of the API
+// server, but not their assumptions. They can be used concurrently once all of them have been created.
+func (c *Cluster) Fork(namespace string) *Cluster {
+	c.forks[namespace]++
+	fork := *c
+	fork.assumed = map[id]any{}
+	fork.unseen = sets.New[string]()
+	return &fork
+}
+
+// Batch calls compute, and sends the requests for its reads concurrently instead of one after another. An object that
+// has not been read yet appears to be hidden. If compute asked for any such objects, Batch reads them and calls compute
+// again. Only the last call sees the true state, so compute must have no effect that outlasts the next call.
+func (c *Cluster) Batch(ctx context.Context, compute func() error) error {
+	defer func() { c.postponed = nil }()
+	for {
+		clear(c.assumed)
+		clear(c.unseen)
+		c.postponed = sets.New[query]()
+		if err := compute(); len(c.postponed) == 0 {
+			return err
+		}
+		var reads sync.WaitGroup
+		for q := range c.postponed {
+			reads.Go(func() { c.store.read(ctx, q) })
+		}
+		reads.Wait()
+	}
+}
+
 // Get implements client.Reader.
 func (c *Cluster) Get(ctx context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
-	return c.decode(ctx, key, into)
+	kind, err := apiutil.GVKForObject(into, c.scheme)
+	if err != nil {
+		return err
+	}
+	found, r := c.get(ctx, id{kind, key})
+	if content := c.assumed[id{kind, key}]; content != nil {
+		return decode.Readable(content, into)
+	}
+	if found == nil {
+		return cmp.Or[error](r.err, apierrors.NewNotFound(schema.GroupResource{Group: kind.Group, Resource: kind.Kind}, key.Name))
+	}
+	target := reflect.ValueOf(into).Elem()
+	typed, err := found.as(target.Type())
+	if err != nil {
+		return err
+	}
+	target.Set(reflect.ValueOf(typed.DeepCopyObject()).Elem())
+	return nil
 }
 
 // List implements client.Reader. It ignores field selectors, because they refer to indexes that only exist in the
 // operator's cache.
 func (c *Cluster) List(ctx context.Context, into client.ObjectList, options ...client.ListOption) error {
-	o := (&client.ListOptions{}).ApplyOptions(options)
-	if err := c.decode(ctx, client.ObjectKey{Namespace: o.Namespace}, into); err != nil || o.LabelSelector == nil {
-		return client.IgnoreNotFound(err)
-	}
-	return Filter(into, func(item client.Object) bool { return o.LabelSelector.Matches(labels.Set(item.GetLabels())) })
+	return c.ListByIndex(ctx, into, nil, options...)
 }
 
-// Filter removes the items for which keep returns false from a list.
-func Filter(list client.ObjectList, keep func(client.Object) bool) error {
-	items, err := meta.ExtractListWithAlloc(list)
+// ListByIndex is like [Cluster.List], but evaluates a field selector with the function of the index that it names.
+func (c *Cluster) ListByIndex(
+	ctx context.Context, into client.ObjectList, index client.IndexerFunc, options ...client.ListOption,
+) error {
+	kind, err := apiutil.GVKForObject(into, c.scheme)
 	if err != nil {
 		return err
 	}
-	return meta.SetList(list, slices.DeleteFunc(items, func(o runtime.Object) bool { return !keep(o.(client.Object)) }))
+	kind.Kind = strings.TrimSuffix(kind.Kind, "List")
+	o := (&client.ListOptions{LabelSelector: labels.Everything()}).ApplyOptions(options)
+	q := query{id: id{kind, client.ObjectKey{Namespace: o.Namespace}}, selector: o.LabelSelector.String()}
+	r := c.read(ctx, q)
+	if r.err != nil {
+		return r.err
+	}
+	itemType := reflect.ValueOf(into).Elem().FieldByName("Items").Type().Elem()
+	var items []runtime.Object
+	for _, candidate := range r.candidates(o, itemType, index) {
+		item, decodeErr := candidate.as(itemType)
+		err = errors.Join(err, decodeErr)
+		if decodeErr == nil && matches(item, o, index) {
+			items = append(items, item.DeepCopyObject())
+		}
+	}
+	return cmp.Or(err, meta.SetList(into, items))
+}
+
+// candidates returns the objects that may match the selectors. It avoids looking at every object on every call.
+func (r *response) candidates(o *client.ListOptions, itemType reflect.Type, index client.IndexerFunc) []*object {
+	requirements, _ := o.LabelSelector.Requirements()
+	for _, requirement := range requirements {
+		key := requirement.Key()
+		if value, isExact := o.LabelSelector.RequiresExactMatch(key); isExact {
+			return r.find("label "+key, value, func(item *object) []string { return []string{item.GetLabels()[key]} })
+		}
+	}
+	if index == nil {
+		return r.objects
+	}
+	field := o.FieldSelector.Requirements()[0]
+	return r.find("field "+field.Field, field.Value, func(item *object) []string {
+		if typed, err := item.as(itemType); err == nil {
+			return index(typed)
+		}
+		return nil
+	})
+}
+
+func matches(item client.Object, o *client.ListOptions, index client.IndexerFunc) bool {
+	hasField := index == nil || slices.Contains(index(item), o.FieldSelector.Requirements()[0].Value)
+	return hasField && o.LabelSelector.Matches(labels.Set(item.GetLabels()))
 }
 
 // RESTMapper returns the REST mapper of the cluster. If there is no cluster, it returns a mapper that reports every
 // kind as installed.
 func (c *Cluster) RESTMapper() meta.RESTMapper {
-	if c.api == nil {
+	if c.store.api == nil {
 		return everyKind{}
 	}
-	return c.api.RESTMapper()
+	return c.store.api.RESTMapper()
 }
 
 type everyKind struct{ meta.RESTMapper }
@@ -102,8 +204,8 @@ func (everyKind) RESTMapping(schema.GroupKind, ...string) (*meta.RESTMapping, er
 // Hidden reports whether the user is not permitted to read an object. It ignores other read errors, which a later Get
 // returns.
 func (c *Cluster) Hidden(ctx context.Context, kind schema.GroupVersionKind, key client.ObjectKey) bool {
-	result, _ := c.read(ctx, id{kind, key})
-	return result.hidden
+	_, r := c.get(ctx, id{kind, key})
+	return r.hidden
 }
 
 // Planned returns an object from the manifest that is being previewed. It returns nil if the manifest does not contain
@@ -121,59 +223,65 @@ func (c *Cluster) Unknown(ctx context.Context, kind schema.GroupVersionKind, key
 // Assume sets the content that Get returns for an object. Callers use it to supply a stand-in for an object that the
 // user may not read, or that the manifest will overwrite.
 func (c *Cluster) Assume(kind schema.GroupVersionKind, key client.ObjectKey, content any) {
-	c.results[id{kind, key}] = readResult{content, c.results[id{kind, key}].hidden}
+	c.assumed[id{kind, key}] = content
 }
 
-// TakeUnseen returns the kinds of the objects that were requested since its last call, but that the user may not read.
-func (c *Cluster) TakeUnseen() []string {
-	defer clear(c.unseen)
-	return sets.List(c.unseen)
+// Unseen returns the kinds of the objects that were requested, but that the user may not read.
+func (c *Cluster) Unseen() []string { return sets.List(c.unseen) }
+
+// get returns an object, or nil and the response that explains why there is none.
+func (c *Cluster) get(ctx context.Context, target id) (*object, *response) {
+	if target.Name == "" && c.store.api != nil {
+		return nil, &response{}
+	}
+	r := c.read(ctx, query{id: target})
+	named := r.find("name", target.Name, func(o *object) []string { return []string{o.GetName()} })
+	if len(named) == 0 {
+		return nil, r
+	}
+	return named[0], r
 }
 
-func (c *Cluster) decode(ctx context.Context, key client.ObjectKey, into runtime.Object) error {
-	kind, err := apiutil.GVKForObject(into, c.scheme)
-	if err != nil {
-		return err
+// read returns a response that contains all objects that match a query. It may contain other objects too.
+func (c *Cluster) read(ctx context.Context, q query) *response {
+	r := c.sharedList(ctx, q)
+	if r == nil {
+		r = c.send(ctx, q)
 	}
-	result, err := c.read(ctx, id{kind, key})
-	if result.content == nil {
-		return cmp.Or[error](err, apierrors.NewNotFound(schema.GroupResource{Group: kind.Group, Resource: kind.Kind}, key.Name))
+	if r.hidden {
+		c.unseen.Insert(q.Kind)
 	}
-	return decode.Readable(result.content, into)
+	return r
 }
 
-func (c *Cluster) read(ctx context.Context, target id) (result readResult, err error) {
-	result, known := c.results[target]
-	if !known {
-		if result, err = c.fetch(ctx, target); err != nil {
-			return result, err
-		}
-		c.results[target] = result
+// sharedList returns the list of all objects with the kind and namespace of a query. It returns nil if the query needs
+// a request of its own. Secrets are never listed, because a preview should read only those that it needs.
+func (c *Cluster) sharedList(ctx context.Context, q query) *response {
+	previews := c.forks[q.Namespace]
+	if previews < minPreviewsToShare || q.Kind == "Secret" {
+		return nil
 	}
-	if result.hidden {
-		c.unseen.Insert(strings.TrimSuffix(target.Kind, "List"))
+	all := query{id: id{q.GroupVersionKind, client.ObjectKey{Namespace: q.Namespace}}, limit: previews * objectsPerPreview}
+	r := c.send(ctx, all)
+	// A user who may not list a kind may still be permitted to get its objects.
+	mayGet := r.hidden && q.Name != "" && !c.postponed.Has(all)
+	if r.isPartial || mayGet {
+		return nil
 	}
-	return result, nil
+	return r
 }
 
-func (c *Cluster) fetch(ctx context.Context, target id) (result readResult, err error) {
-	switch {
-	case c.api == nil:
-		return readResult{hidden: true}, nil
-	case strings.HasSuffix(target.Kind, "List"):
-		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(target.GroupVersionKind)
-		result.content, err = list, c.api.List(ctx, list, client.InNamespace(target.Namespace))
-	case target.Name != "":
-		object := &unstructured.Unstructured{}
-		object.SetGroupVersionKind(target.GroupVersionKind)
-		result.content, err = object, c.api.Get(ctx, target.ObjectKey, object)
+// send returns the response to a query. During [Cluster.Batch], it postpones the query instead of waiting.
+func (c *Cluster) send(ctx context.Context, q query) *response {
+	if c.store.api == nil {
+		return &response{hidden: true}
 	}
-	switch {
-	case apierrors.IsForbidden(err):
-		return readResult{hidden: true}, nil
-	case err != nil:
-		return readResult{}, client.IgnoreNotFound(err)
+	if c.postponed == nil {
+		return c.store.read(ctx, q)
 	}
-	return result, nil
+	if r := c.store.cached(q); r != nil && !c.postponed.Has(q) {
+		return r
+	}
+	c.postponed.Insert(q)
+	return &response{hidden: true}
 }

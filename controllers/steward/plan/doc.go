@@ -13,5 +13,6 @@
 //     and marks the changes that depend on a guess (guesses.go).
 //
 // The package must never write to the cluster. It must also read, render and decide by calling the operator's own
-// functions, so that a plan matches what the operator does.
+// functions, so that a plan matches what the operator does. [preview.Cluster.Batch] repeats these steps until all
+// objects have been read, so they must not modify their inputs.
 package plan

@@ -47,11 +47,15 @@ func Preview(
 			Spec:       v1alpha1.ApplicationSpec{Tier: desired.Spec.Tier},
 		}
 	}
-	p, err := newPreviewer(ctx, cluster, settings, stored)
-	if err != nil {
-		return nil, err
-	}
-	changes, err := p.changes(ctx, desired)
+	var p *previewer
+	var changes []preview.Change
+	err := cluster.Batch(ctx, func() (err error) {
+		if p, err = newPreviewer(ctx, cluster, settings, stored, desired); err != nil {
+			return err
+		}
+		changes, err = p.changes(ctx, desired)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -57,9 +57,9 @@ type outcome struct {
 }
 
 func newPreviewer(
-	ctx context.Context, cluster *preview.Cluster, settings *Settings, stored *v1alpha1.Application,
+	ctx context.Context, cluster *preview.Cluster, settings *Settings, stored, desired *v1alpha1.Application,
 ) (*previewer, error) {
-	view := indexed{cluster}
+	view := indexed{Cluster: cluster, stored: stored, desired: desired}
 	now := time.Now()
 	succeeds := func(context.Context, *kinds.Kind) error { return nil }
 	assumed := ptr.Deref(settings, Settings{Site: site.Settings{Gateway: "unknown/unknown", Peers: site.AssumedPeers()}})
@@ -154,11 +154,14 @@ func (p *previewer) willExist(ctx context.Context, o *outcome, res *child.Result
 	return true
 }
 
-// indexed wraps a [preview.Cluster] and emulates the field indexes of the operator's cache.
-type indexed struct{ *preview.Cluster }
+// indexed wraps a [preview.Cluster] and emulates the field indexes of the operator's cache for one Application.
+type indexed struct {
+	*preview.Cluster
+	stored, desired *v1alpha1.Application
+}
 
-// indexes maps the names of field indexes to their functions. It omits the index that depends on the other objects in
-// the planned manifest, which [indexed.List] handles itself.
+// indexes maps the names of field indexes to their functions. It omits [live.BySource], which depends on the other
+// objects in the planned manifest.
 var indexes = map[string]client.IndexerFunc{
 	live.ByTarget:            live.TargetOf,
 	live.ByController:        live.ControllerOf,
@@ -167,24 +170,38 @@ var indexes = map[string]client.IndexerFunc{
 	route.ByHostname:         route.HostnamesOf,
 }
 
-// List implements client.Reader. It evaluates a field selector by filtering the listed objects.
+// List implements client.Reader. It selects the Application's own objects by label as well, so that the API server does
+// not return those of other Applications.
 func (c indexed) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	selector := (&client.ListOptions{}).ApplyOptions(options).FieldSelector
-	if err := c.Cluster.List(ctx, list, options...); err != nil || selector == nil {
-		return err
+	if selector == nil {
+		return c.Cluster.List(ctx, list, options...)
 	}
 	wanted := selector.Requirements()[0]
-	return preview.Filter(list, func(o client.Object) bool {
-		if index := indexes[wanted.Field]; index != nil {
-			return slices.Contains(index(o), wanted.Value)
-		}
-		// The remaining index finds the Applications that use a Secret, which protects shared data from deletion. The
-		// objects of a manifest can be applied in any order. An Application therefore counts only if it uses the Secret
-		// both before and after the manifest is applied.
-		planned := c.Planned(o.GetObjectKind().GroupVersionKind(), client.ObjectKeyFromObject(o))
-		uses := func(app client.Object) bool { return slices.Contains(live.SourcesOf(app), wanted.Value) }
-		return uses(o) && (planned == nil || uses(apply.As[v1alpha1.Application](planned)))
-	})
+	index := indexes[wanted.Field]
+	isOwnUID := wanted.Value == string(c.stored.UID) || wanted.Value == string(c.desired.UID)
+	switch {
+	case wanted.Field == live.BySource:
+		index = c.lastingSourcesOf
+	case wanted.Field == live.ByApplication:
+		options = append(options, client.MatchingLabels{v1alpha1.LabelApplication: wanted.Value})
+	case wanted.Field == live.ByController && isOwnUID:
+		options = append(options, client.MatchingLabels{spec.LabelName: c.stored.Name})
+	}
+	return c.ListByIndex(ctx, list, index, options...)
+}
+
+// lastingSourcesOf replaces [live.SourcesOf], whose index protects shared data from deletion. The objects of a manifest
+// can be applied in any order. An Application therefore counts as a user of a Secret only if it uses the Secret both
+// before and after the manifest is applied.
+func (c indexed) lastingSourcesOf(app client.Object) []string {
+	sources := live.SourcesOf(app)
+	planned := c.Planned(app.GetObjectKind().GroupVersionKind(), client.ObjectKeyFromObject(app))
+	if planned == nil {
+		return sources
+	}
+	after := live.SourcesOf(apply.As[v1alpha1.Application](planned))
+	return slices.DeleteFunc(sources, func(source string) bool { return !slices.Contains(after, source) })
 }
 
 // isBackup reports whether a child is a single run of a backup.
