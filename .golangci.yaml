@@ -72,7 +72,7 @@ linters:
             - github.com/oapi-codegen
             - git.ryuvia.com/niklas/terdut-operator/openapi/wire
         internal:
-          files: ["**/controllers/internal/**"]
+          files: ["**/controllers/internal/**", "**/controllers/terdut/remote/*", "!**/controllers/terdut/remote/*_test.go"]
           list-mode: lax
           deny:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/api, desc: internal packages know no kind}

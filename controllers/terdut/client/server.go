@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/remote"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/remote"
 )
 
 // deleteLegacyRetired deletes the dead man's switches in status.retiring, which operator version 0.1 had replaced

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/remote"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )

@@ -9,10 +9,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/remote"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 

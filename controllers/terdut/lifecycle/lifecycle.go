@@ -25,10 +25,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/remote"
 )
 
 // Kind provides the behavior that is specific to one kind of custom resource that belongs to a team, such as

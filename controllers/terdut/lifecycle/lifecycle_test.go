@@ -15,10 +15,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/terduttest"
 )
 

@@ -2,7 +2,7 @@
 # must occur exactly once in the file, and should be inside one function, so that the bug needs no separate build.
 - name: record-not-saved
   what: An object is renamed before the status records it.
-  file: controllers/internal/remote/remote.go
+  file: controllers/terdut/remote/remote.go
   old: |-
     r.state.Rotated = r.desired.Rotate
     	r.Store(r.state)
@@ -13,24 +13,24 @@
     	return nil
 - name: unfinished-not-found
   what: An object whose creation was not answered is not found by its provisional name.
-  file: controllers/internal/remote/remote.go
+  file: controllers/terdut/remote/remote.go
   old: 'return o.Ours || (r.desired.Provisional != "" && o.Name == r.desired.Provisional)'
   new: 'return o.Ours'
 - name: id-is-enough
   what: An object with the recorded ID counts as the recorded one, whenever it was created.
-  file: controllers/internal/remote/kind.go
+  file: controllers/terdut/remote/kind.go
   old: |-
     return SameTime(r.CreatedAt, o.CreatedAt)
   new: |-
     return true
 - name: deletes-what-another-recorded
   what: A resource that is deleted takes along what an other resource has recorded, too.
-  file: controllers/internal/remote/delete.go
+  file: controllers/terdut/remote/delete.go
   old: 'if len(holders) > 0 {'
   new: 'if len(holders) > 99 {'
 - name: finalizer-after-create
   what: The finalizer is added after the object was created.
-  file: controllers/internal/remote/remote.go
+  file: controllers/terdut/remote/remote.go
   old: |-
     if err := r.addFinalizer(ctx); err != nil {
     			return err
@@ -47,18 +47,18 @@
     		}
 - name: retired-key-ended-at-once
   what: The key of an integration that was replaced ends at once, while others still use it.
-  file: controllers/internal/remote/remote.go
+  file: controllers/terdut/remote/remote.go
   old: 'return r.retiring == nil || !r.w.Now().Before(r.state.DeleteAfter)'
   new: 'return true'
 - name: key-in-use-deleted
   what: When the key of a new integration could not be kept, the one in use is deleted.
-  file: controllers/internal/remote/remote.go
+  file: controllers/terdut/remote/remote.go
   old: 'case r.current.KeyLost && r.retiring != nil && r.retiring.Ours:'
   new: 'case r.current.KeyLost && r.retiring != nil && r.retiring.Ours && r.retiring.ID == 0:'
   foundBy: KeyInUseOutlastsFailedRotation
 - name: list-from-the-cache
   what: What to do is decided from the list of the last resync.
-  file: controllers/internal/remote/remote.go
+  file: controllers/terdut/remote/remote.go
   old: |-
     if err := r.look(ctx, true); err != nil {
     		return err
@@ -449,7 +449,7 @@
   package: oncall
   foundBy: Replay/^11$
   what: After a restore, a source takes somebody else's integration for its own, because it has the recorded ID.
-  file: controllers/internal/remote/kind.go
+  file: controllers/terdut/remote/kind.go
   old: 'return SameTime(r.CreatedAt, o.CreatedAt)'
   new: 'return true'
 - name: no-webhook-after-a-restore
