@@ -63,6 +63,7 @@ linters:
             - $gostd
             - k8s.io/api
             - k8s.io/apimachinery
+            - git.ryuvia.com/niklas/terdut-operator/api/shared
             - git.ryuvia.com/niklas/terdut-operator/api/spelling
         terdutapi:
           files: ["**/terdutapi/**", "**/openapi/wire/**", "!**/terdutapi/examples/**", "!$test"]

@@ -66,6 +66,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/review"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/alertsource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/announce"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/deadman"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/escalation"
@@ -186,7 +187,7 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets
 	if err := errors.Join(record.Index(ctx, mgr.GetFieldIndexer()), export(terdut.Requests), export(lifecycle.SkippedCleanups)); err != nil {
 		return err
 	}
-	reporter, err := newReporter(mgr, o, v1alpha1.ManagedBy, v1alpha1.Domain)
+	reporter, err := newReporter(mgr, o, v1alpha1.ManagedBy, v1alpha1.Domain, announce.Conditions)
 	if err != nil {
 		return err
 	}
@@ -231,7 +232,7 @@ func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, allSecret
 	if err := export(&application.Metrics{Client: c}); err != nil {
 		return err
 	}
-	reporter, err := newReporter(mgr, o, "steward", stewardv1alpha1.Domain)
+	reporter, err := newReporter(mgr, o, "steward", stewardv1alpha1.Domain, application.Announcements)
 	if err != nil {
 		return err
 	}
@@ -256,7 +257,7 @@ func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets c
 	if err := export(&app.Metrics{Client: c}); err != nil {
 		return err
 	}
-	reporter, err := newReporter(mgr, o, "tend", tendv1alpha1.Domain)
+	reporter, err := newReporter(mgr, o, "tend", tendv1alpha1.Domain, app.Announcements)
 	if err != nil {
 		return err
 	}
@@ -275,14 +276,16 @@ func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets c
 
 // newReporter returns the status.Reporter for a module. The name parameter is reported as the source of the module's
 // Events, and domain is the prefix of its annotations and finalizer.
-func newReporter(mgr ctrl.Manager, o Options, name, domain string) (*status.Reporter, error) {
+func newReporter(
+	mgr ctrl.Manager, o Options, name, domain string, announcements status.Announcements,
+) (*status.Reporter, error) {
 	served, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return nil, fmt.Errorf("set up discovery: %w", err)
 	}
 	reporter := &status.Reporter{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Recorder: mgr.GetEventRecorder(name),
-		Resync: o.Resync, Domain: domain, Now: o.Now,
+		Resync: o.Resync, Domain: domain, Now: o.Now, Announce: announcements,
 		Namespaced: len(o.Namespaces) > 0, Discovery: served.RESTClient(),
 	}
 	// namespaceRecorder watches Namespaces, which the operator is only permitted to do if it runs cluster-wide.

@@ -68,6 +68,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &tendv1alpha1.PurposeApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Ref"):
 		return &tendv1alpha1.RefApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("RefusedPromotion"):
+		return &tendv1alpha1.RefusedPromotionApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Replacement"):
 		return &tendv1alpha1.ReplacementApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Suspension"):

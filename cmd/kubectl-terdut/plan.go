@@ -166,7 +166,7 @@ func (p *plugin) planOne(
 // rejects.
 func hasRemarks(r *resource.Resource) bool {
 	isInvalid := func(c metav1.Condition) bool { return c.Reason == steward.ReasonInvalid }
-	return len(resource.Warnings(r.Conditions)) > 0 || slices.ContainsFunc(r.Conditions, isInvalid)
+	return len(r.Warnings.Texts()) > 0 || slices.ContainsFunc(r.Conditions, isInvalid)
 }
 
 // remarkOnChildren prints the warnings about a resource's child objects that the plan's table does not show, because

@@ -665,6 +665,22 @@ spec:
                   annotation that the operator has handled.
                 maxLength: 256
                 type: string
+              refusedPromotion:
+                description: |-
+                  refusedPromotion identifies the request in spec.promotion if it was made while the App was expired. That request
+                  stays refused after the sandbox is extended.
+                properties:
+                  image:
+                    description: image is the value of spec.promotion.image.
+                    maxLength: 512
+                    type: string
+                  request:
+                    description: request is the value of spec.promotion.request.
+                    maxLength: 63
+                    type: string
+                required:
+                - request
+                type: object
               sandboxArtifact:
                 description: sandboxArtifact describes the latest successful build
                   of the App.
@@ -731,6 +747,35 @@ spec:
                   It can take up to ten minutes to reflect a new or changed route.
                 maxLength: 512
                 type: string
+              warnings:
+                description: warnings lists the warnings of all conditions.
+                items:
+                  description: Warning is a remark about one condition. The message
+                    of that condition repeats it.
+                  properties:
+                    code:
+                      description: |-
+                        code identifies the cause for programs, such as DatabaseOutOfMemory. Most warnings have no code. NormalAtFirst
+                        means that the condition reports a wait that is only a problem if it lasts.
+                      maxLength: 63
+                      type: string
+                    condition:
+                      description: condition is the type of the condition that the
+                        warning belongs to.
+                      maxLength: 316
+                      type: string
+                    message:
+                      description: message describes the warning. Its wording can
+                        change between operator versions.
+                      maxLength: 32768
+                      type: string
+                  required:
+                  - condition
+                  - message
+                  type: object
+                maxItems: 512
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec

@@ -1,14 +1,14 @@
 // Package warning defines the warnings that appear in conditions, Events and the plugin's output, and orders them by
-// severity.
+// severity. The status stores them twice: in the messages of conditions for people, and in status.warnings for programs.
+// Read them with [Of].
 package warning
 
 import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
-	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
+	"git.ryuvia.com/niklas/terdut-operator/api/shared"
 )
 
 // Severity ranks warnings by the harm that they describe. Warnings with a higher severity are shown first.
@@ -25,6 +25,9 @@ const (
 // spec can cause thousands of warnings.
 const maxShown = 10
 
+// separator precedes each warning that is appended to the message of a condition.
+const separator = "; warning: "
+
 // Warning describes a result that may differ from what the author of a spec expects. The zero value means that there is
 // no warning.
 type Warning struct {
@@ -33,6 +36,14 @@ type Warning struct {
 	// Pending is true if the harm has not happened yet, and will begin the next time that the affected object is
 	// applied.
 	Pending bool
+	// Code is set only if a decision depends on the warning.
+	Code shared.WarningCode
+}
+
+// WithCode returns the warning with a code, by which programs can find it in status.warnings.
+func (w Warning) WithCode(code shared.WarningCode) Warning {
+	w.Code = code
+	return w
 }
 
 // String returns the text of the warning.
@@ -83,16 +94,11 @@ func Shown(condition string, warnings []Warning) []Warning {
 		condition, len(sorted), maxShown))
 }
 
-// Append adds warnings to the end of a condition's message, most severe first.
+// Append adds warnings to the end of a condition's message, most severe first. Controllers leave this to package
+// status, which also stores the warnings.
 func Append(message string, warnings ...Warning) string {
 	for _, w := range Sort(warnings) {
-		message += conditiontext.WarningSeparator + w.Text
+		message += separator + w.Text
 	}
 	return message
-}
-
-// Cut returns a condition's message without the warnings at its end, and reports whether there were any.
-func Cut(message string) (before string, found bool) {
-	before, _, found = strings.Cut(message, conditiontext.WarningSeparator)
-	return before, found
 }

@@ -137,3 +137,6 @@ exceptions:
     changes:
       - "terdutescalationrules.terdut.ryuvia.com/v1alpha1.spec.deletionPolicy: default changed from Delete to Orphan"
       - "terdutteams.terdut.ryuvia.com/v1alpha1.spec.deletionPolicy: default changed from Delete to Orphan"
+  - changelog: "instead of `api/conditiontext`"
+    changes:
+      - "api/conditiontext: removed"

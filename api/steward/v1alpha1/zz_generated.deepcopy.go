@@ -5,6 +5,7 @@
 package v1alpha1
 
 import (
+	"git.ryuvia.com/niklas/terdut-operator/api/shared"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -182,6 +183,11 @@ func (in *ApplicationStatus) DeepCopyInto(out *ApplicationStatus) {
 		for i := range *in {
 			(*in)[i].DeepCopyInto(&(*out)[i])
 		}
+	}
+	if in.Warnings != nil {
+		in, out := &in.Warnings, &out.Warnings
+		*out = make([]shared.Warning, len(*in))
+		copy(*out, *in)
 	}
 	if in.Revision != nil {
 		in, out := &in.Revision, &out.Revision

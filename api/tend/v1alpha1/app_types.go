@@ -2,6 +2,8 @@ package v1alpha1
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/api/shared"
 )
 
 // App is a sandbox for trying out an idea. It provides a namespace with network policies, a quota and a budget. The
@@ -226,6 +228,11 @@ type AppStatus struct {
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	// warnings lists the warnings of all conditions.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=512
+	Warnings []shared.Warning `json:"warnings,omitzero"`
 	// observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
 	// generation has been applied.
 	// +optional
@@ -256,6 +263,10 @@ type AppStatus struct {
 	// promotion describes the last promotion request that the operator accepted, and its outcome.
 	// +optional
 	Promotion *Promotion `json:"promotion,omitempty"`
+	// refusedPromotion identifies the request in spec.promotion if it was made while the App was expired. That request
+	// stays refused after the sandbox is extended.
+	// +optional
+	RefusedPromotion *RefusedPromotion `json:"refusedPromotion,omitempty"`
 	// production describes the App's folder on the base branch of the production repository, as the operator last read
 	// it. It is not updated while a pull request is in review.
 	// +optional
@@ -395,6 +406,17 @@ type Promotion struct {
 	DecidedAt *metav1.Time `json:"decidedAt,omitempty"`
 }
 
+// RefusedPromotion identifies a promotion request that the operator refused.
+type RefusedPromotion struct {
+	// request is the value of spec.promotion.request.
+	// +kubebuilder:validation:MaxLength=63
+	Request string `json:"request"`
+	// image is the value of spec.promotion.image.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Image string `json:"image,omitempty"`
+}
+
 // These are the values of Promotion.Decision.
 const (
 	Merged          = "Merged"
@@ -486,3 +508,6 @@ type Suspension struct {
 func (a *App) StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string) {
 	return &a.Status.Conditions, &a.Status.ObservedGeneration, &a.Status.Reconciled
 }
+
+// StatusWarnings returns a pointer to status.warnings.
+func (a *App) StatusWarnings() *[]shared.Warning { return &a.Status.Warnings }

@@ -5,6 +5,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+
+	"git.ryuvia.com/niklas/terdut-operator/api/shared"
 )
 
 // Duration is a span of time longer than 0s, such as 90s, 15m, 6h or 1h30m.
@@ -73,6 +75,11 @@ type RemoteStatus struct {
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	// warnings lists the warnings of all conditions.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=512
+	Warnings []shared.Warning `json:"warnings,omitzero"`
 	// observedGeneration is the last generation of the spec that the operator applied to the server. It is -1 until the
 	// first generation has been applied.
 	// +optional

@@ -2,6 +2,8 @@ package v1alpha1
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/api/shared"
 )
 
 // TerdutServer is an installation of terdut-server, the on-call server. It covers the Deployment, the Service, the
@@ -364,6 +366,11 @@ type TerdutServerStatus struct {
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	// warnings lists the warnings of all conditions.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=512
+	Warnings []shared.Warning `json:"warnings,omitzero"`
 	// observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
 	// generation has been applied.
 	// +optional

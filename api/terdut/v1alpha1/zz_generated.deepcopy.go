@@ -5,6 +5,7 @@
 package v1alpha1
 
 import (
+	"git.ryuvia.com/niklas/terdut-operator/api/shared"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -301,6 +302,11 @@ func (in *RemoteStatus) DeepCopyInto(out *RemoteStatus) {
 		for i := range *in {
 			(*in)[i].DeepCopyInto(&(*out)[i])
 		}
+	}
+	if in.Warnings != nil {
+		in, out := &in.Warnings, &out.Warnings
+		*out = make([]shared.Warning, len(*in))
+		copy(*out, *in)
 	}
 	if in.Remote != nil {
 		in, out := &in.Remote, &out.Remote
@@ -1425,6 +1431,11 @@ func (in *TerdutServerStatus) DeepCopyInto(out *TerdutServerStatus) {
 		for i := range *in {
 			(*in)[i].DeepCopyInto(&(*out)[i])
 		}
+	}
+	if in.Warnings != nil {
+		in, out := &in.Warnings, &out.Warnings
+		*out = make([]shared.Warning, len(*in))
+		copy(*out, *in)
 	}
 	if in.OperatorCredentialsSecretRef != nil {
 		in, out := &in.OperatorCredentialsSecretRef, &out.OperatorCredentialsSecretRef

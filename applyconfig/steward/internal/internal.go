@@ -23,6 +23,20 @@ func Parser() *typed.Parser {
 var parserOnce sync.Once
 var parser *typed.Parser
 var schemaYAML = typed.YAMLObject(`types:
+- name: com.ryuvia.git.niklas.terdut-operator.api.shared.Warning
+  map:
+    fields:
+    - name: code
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.shared.WarningCode
+    - name: condition
+      type:
+        scalar: string
+    - name: message
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.shared.WarningCode
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Alert
   map:
     fields:
@@ -195,6 +209,12 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: volume
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.VolumeStatus
+    - name: warnings
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.shared.Warning
+          elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Backup
   map:
     fields:

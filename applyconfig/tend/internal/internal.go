@@ -23,6 +23,20 @@ func Parser() *typed.Parser {
 var parserOnce sync.Once
 var parser *typed.Parser
 var schemaYAML = typed.YAMLObject(`types:
+- name: com.ryuvia.git.niklas.terdut-operator.api.shared.Warning
+  map:
+    fields:
+    - name: code
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.shared.WarningCode
+    - name: condition
+      type:
+        scalar: string
+    - name: message
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.shared.WarningCode
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Answers
   map:
     fields:
@@ -197,6 +211,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: reconciled
       type:
         scalar: string
+    - name: refusedPromotion
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.RefusedPromotion
     - name: sandboxArtifact
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Artifact
@@ -209,6 +226,12 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: url
       type:
         scalar: string
+    - name: warnings
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.shared.Warning
+          elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.ArgoCD
   map:
     fields:
@@ -586,6 +609,15 @@ var schemaYAML = typed.YAMLObject(`types:
   map:
     fields:
     - name: name
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.RefusedPromotion
+  map:
+    fields:
+    - name: image
+      type:
+        scalar: string
+    - name: request
       type:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.tend.v1alpha1.Replacement

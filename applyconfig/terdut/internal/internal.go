@@ -23,6 +23,20 @@ func Parser() *typed.Parser {
 var parserOnce sync.Once
 var parser *typed.Parser
 var schemaYAML = typed.YAMLObject(`types:
+- name: com.ryuvia.git.niklas.terdut-operator.api.shared.Warning
+  map:
+    fields:
+    - name: code
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.shared.WarningCode
+    - name: condition
+      type:
+        scalar: string
+    - name: message
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.shared.WarningCode
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.AdoptableTeam
   map:
     fields:
@@ -729,6 +743,12 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: testAlert
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TestAlertStatus
+    - name: warnings
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.shared.Warning
+          elementRelationship: atomic
     - name: webhookURLSecretRef
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.LocalRef
@@ -818,6 +838,12 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: switchID
       type:
         scalar: numeric
+    - name: warnings
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.shared.Warning
+          elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TerdutEscalationRule
   map:
     fields:
@@ -901,6 +927,12 @@ var schemaYAML = typed.YAMLObject(`types:
         list:
           elementType:
             namedType: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.RetiringObject
+          elementRelationship: atomic
+    - name: warnings
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.shared.Warning
           elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TerdutServer
   map:
@@ -1108,6 +1140,12 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: url
       type:
         scalar: string
+    - name: warnings
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.shared.Warning
+          elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TerdutTeam
   map:
     fields:
@@ -1201,6 +1239,12 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: teamID
       type:
         scalar: numeric
+    - name: warnings
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.shared.Warning
+          elementRelationship: atomic
 - name: com.ryuvia.git.niklas.terdut-operator.api.terdut.v1alpha1.TestAlertStatus
   map:
     fields:

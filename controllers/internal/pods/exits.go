@@ -78,15 +78,16 @@ func exitProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 	how := fmt.Sprintf("exited with code %d", last.ExitCode)
 	switch container := containerNamed(pod, s.Name); {
 	case ranOutOfMemory(last):
-		return &problem{2, crashLooping, subject + " " + memoryAdvice(pod, s.Name)}
+		return &problem{rank: 2, reason: crashLooping, message: subject + " " + memoryAdvice(pod, s.Name)}
 	case couldNotStart(last):
-		return &problem{0, configInvalid, subject + " " + startAdvice(pod)}
+		return &problem{rank: 0, reason: configInvalid, message: subject + " " + startAdvice(pod)}
 	case hasMissedStartup(pod, container.StartupProbe, last):
 		how = "was restarted because it did not pass " + describeCheck(container, container.StartupProbe)
 	case s.RestartCount == 0, s.RestartCount == 1 && last.ExitCode == 0:
 		return nil
 	}
-	return &problem{2, crashLooping, fmt.Sprintf("%s %s. Check its logs with kubectl -n %s logs %s --previous",
+	return &problem{rank: 2, reason: crashLooping, message: fmt.Sprintf(
+		"%s %s. Check its logs with kubectl -n %s logs %s --previous",
 		subject, how, pod.Namespace, logSource(pod, s.Name))}
 }
 

@@ -57,9 +57,9 @@ func isOnLostNode(pod *corev1.Pod) bool {
 }
 
 func lostNode(name string) *problem {
-	return &problem{-1, NodeLost, fmt.Sprintf("node %s is not responding. Its Job pods and its pods with a volume "+
-		"are not replaced until it returns. If the node will not return, have the platform team power it off, and "+
-		"then delete the Node or run kubectl taint node %[1]s %s=nodeshutdown:NoExecute",
+	return &problem{rank: -1, reason: NodeLost, message: fmt.Sprintf("node %s is not responding. Its Job pods and "+
+		"its pods with a volume are not replaced until it returns. If the node will not return, have the platform "+
+		"team power it off, and then delete the Node or run kubectl taint node %[1]s %s=nodeshutdown:NoExecute",
 		name, corev1.TaintNodeOutOfService)}
 }
 

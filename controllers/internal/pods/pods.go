@@ -18,7 +18,6 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
@@ -104,7 +103,7 @@ func Fail(d *appsv1.Deployment, problem *status.Error) {
 		return
 	}
 	problem.Reason = RolloutFailed
-	problem.Stalled = true
+	problem.Stalled, problem.Starting = true, false
 	problem.Message = fmt.Sprintf("the rollout has made no progress for %s: %s", deadline(d), problem.Message)
 }
 
@@ -287,6 +286,7 @@ func message(d *appsv1.Deployment, conditionType appsv1.DeploymentConditionType,
 type problem struct {
 	rank            int
 	reason, message string
+	isNormalAtFirst bool
 }
 
 // Problem returns the most important problem that prevents any of the given pods from running, and nil if it finds
@@ -296,20 +296,24 @@ type problem struct {
 // A terminating pod is only checked for a lost node. A pod that has succeeded or failed is ignored if its restart
 // policy is Always, as in a Deployment. With any other policy, as in a Job, it is still examined.
 func Problem(pods []corev1.Pod) *status.Error {
-	if found := podProblem(pods); found != nil {
-		return status.Waiting("", found.reason, "%s", found.message)
+	found := podProblem(pods)
+	if found == nil {
+		return nil
 	}
-	return nil
+	waiting := status.Waiting("", found.reason, "%s", found.message)
+	if found.isNormalAtFirst {
+		return waiting.AtFirst()
+	}
+	return waiting
 }
 
-// whyUnscheduled returns the status message for a pod that cannot be scheduled. An unbound PersistentVolumeClaim is
-// marked as normal during startup, because the scheduler reports it until a new claim is bound.
-func whyUnscheduled(cause string) string {
-	text := "a pod cannot be scheduled: " + status.Shorten(cause)
-	if strings.Contains(cause, "unbound immediate PersistentVolumeClaims") {
-		text += phrase.NormalAtFirst
+// unscheduled describes a pod that cannot be scheduled. An unbound PersistentVolumeClaim is normal during startup,
+// because the scheduler reports it until a new claim is bound.
+func unscheduled(cause string) *problem {
+	return &problem{
+		rank: 3, reason: unschedulable, message: "a pod cannot be scheduled: " + status.Shorten(cause),
+		isNormalAtFirst: strings.Contains(cause, "unbound immediate PersistentVolumeClaims"),
 	}
-	return text
 }
 
 func podProblem(pods []corev1.Pod) *problem {
@@ -329,7 +333,7 @@ func podProblem(pods []corev1.Pod) *problem {
 		}
 		for _, c := range pod.Status.Conditions {
 			if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse && c.Reason == corev1.PodReasonUnschedulable {
-				found = append(found, &problem{3, unschedulable, whyUnscheduled(c.Message)})
+				found = append(found, unscheduled(c.Message))
 			}
 		}
 	}
@@ -353,10 +357,11 @@ func containerProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 				// two messages.
 				return exit
 			}
-			return &problem{0, configInvalid, fmt.Sprintf("container %s cannot start: %s", s.Name, status.Shorten(waiting.Message))}
+			return &problem{rank: 0, reason: configInvalid, message: fmt.Sprintf(
+				"container %s cannot start: %s", s.Name, status.Shorten(waiting.Message))}
 		case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull",
 			"ImageInspectError", "RegistryUnavailable", "SignatureValidationFailed":
-			return &problem{1, imagePullFailed, fmt.Sprintf(
+			return &problem{rank: 1, reason: imagePullFailed, message: fmt.Sprintf(
 				"the image of container %s cannot be pulled. Check the image name and the pull secrets. For details, "+
 					"run kubectl -n %s events --types=Warning", s.Name, pod.Namespace)}
 		}

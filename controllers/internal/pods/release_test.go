@@ -139,3 +139,18 @@ func TestOnlyJobsGetTheirCauseFromEndedPods(t *testing.T) {
 	ended[0].Spec.RestartPolicy = corev1.RestartPolicyOnFailure
 	g.Expect(Problem(ended)).To(MatchError(ContainSubstring("code 137")))
 }
+
+func TestUnboundClaimIsNormalUntilTheRolloutFails(t *testing.T) {
+	g := NewWithT(t)
+	unscheduled := func(cause string) []corev1.Pod {
+		return []corev1.Pod{{Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{
+			Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable, Message: cause,
+		}}}}}
+	}
+	g.Expect(Problem(unscheduled("Insufficient cpu")).Starting).To(BeFalse())
+
+	unbound := Problem(unscheduled("pod has unbound immediate PersistentVolumeClaims"))
+	g.Expect(unbound.Starting).To(BeTrue())
+	Fail(&appsv1.Deployment{}, unbound)
+	g.Expect(unbound.Starting).To(BeFalse())
+}

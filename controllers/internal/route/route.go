@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
@@ -162,16 +161,15 @@ func parentsOf(httpRoute *unstructured.Unstructured) []parent {
 	return reported.Parents
 }
 
-// NotAccepted returns a message that explains why no Gateway is serving the HTTPRoute. It returns an empty string if at
-// least one Gateway has accepted the current generation of the route and resolved its references.
-func NotAccepted(object *unstructured.Unstructured) string {
+// NotAccepted returns an error without a condition or reason that explains why no Gateway is serving the HTTPRoute. It
+// returns nil if at least one Gateway has accepted the current generation of the route and resolved its references.
+func NotAccepted(object *unstructured.Unstructured) *status.Error {
 	parents := parentsOf(object)
 	if len(parents) == 0 {
-		return "no controller has accepted the HTTPRoute yet. Check that the Gateway exists and that its controller " +
-			"is running" +
-			phrase.NormalAtFirst
+		return status.Waiting("", "", "no controller has accepted the HTTPRoute yet. Check that the Gateway exists and "+
+			"that its controller is running").AtFirst()
 	}
-	problem := ""
+	var problem *status.Error
 	for _, parent := range parents {
 		accepted := true
 		for _, want := range []string{"Accepted", "ResolvedRefs"} {
@@ -180,15 +178,15 @@ func NotAccepted(object *unstructured.Unstructured) string {
 				continue
 			}
 			accepted = false
-			problem = "the Gateway's controller has not reported the " + want + " condition yet" + phrase.NormalAtFirst
+			problem = status.Waiting("", "", "the Gateway's controller has not reported the %s condition yet", want).AtFirst()
 			if c != nil && c.Status != metav1.ConditionTrue {
-				problem = status.Shorten(c.Reason + ": " + cmp.Or(c.Message, advice[c.Reason],
-					"see the logs of the Gateway's controller"))
+				problem = status.Waiting("", "", "%s", status.Shorten(c.Reason+": "+cmp.Or(c.Message, advice[c.Reason],
+					"see the logs of the Gateway's controller")))
 			}
 			break
 		}
 		if accepted {
-			return ""
+			return nil
 		}
 	}
 	return problem

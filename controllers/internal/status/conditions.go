@@ -48,58 +48,58 @@ func (w *Writer) summarize(known []*Error) {
 		last[e.Condition] = e
 	}
 	for _, e := range last {
-		w.set(e.condition())
+		w.setFrom(e.condition(), e)
 	}
 	conditions, _, _ := w.obj.StatusFields()
-	summary, isPaused := w.summary(known), w.PauseRequested() && !w.Deleting()
-	if w.degradedCondition != nil {
-		summary = append(summary, *w.degradedCondition)
-	}
+	summary, isPaused := w.setSummary(known), w.PauseRequested() && !w.Deleting()
 	for _, t := range []string{reconciling, stalled, paused, degraded} {
-		isOver := meta.FindStatusCondition(*conditions, t) != nil && meta.FindStatusCondition(summary, t) == nil
+		isOver := meta.FindStatusCondition(*conditions, t) != nil && !slices.Contains(summary, t)
 		if isOver && (t != paused || !isPaused) {
 			meta.RemoveStatusCondition(conditions, t)
 		}
-	}
-	for _, c := range summary {
-		part := c.Type
-		if i := slices.IndexFunc(known, func(e *Error) bool { return e.Message == c.Message }); i >= 0 {
-			// Show the warnings of the condition that this message came from, because one of them may explain the
-			// error.
-			part = known[i].Condition
-		}
-		w.setWithWarnings(c, w.warnings[part])
 	}
 	if isPaused {
 		w.markPaused()
 	}
 }
 
-// summary returns the Ready condition, which reflects the first error if there is one. If there are errors, it also
-// returns one of these conditions:
+// setSummary sets the Ready condition, which reflects the first error if there is one, and the condition that was
+// passed to [Writer.Degraded]. It returns the types of the conditions other than Ready that it has set.
+func (w *Writer) setSummary(known []*Error) (types []string) {
+	if len(known) == 0 {
+		w.set(w.success)
+	} else {
+		first := known[0].condition()
+		first.Type = ready
+		w.setFrom(first, known[0])
+		types = append(types, w.setFrom(w.outlook(known)).Type)
+	}
+	if w.degradedCondition != nil {
+		types = append(types, w.set(*w.degradedCondition).Type)
+	}
+	return types
+}
+
+// outlook returns the condition that accompanies a Ready condition with errors, and the error that it reports:
 //
 //   - Degraded, if the resource is being deleted.
 //   - Stalled, if any error needs manual intervention.
 //   - Reconciling otherwise.
-func (w *Writer) summary(known []*Error) []metav1.Condition {
-	if len(known) == 0 {
-		return []metav1.Condition{w.success}
-	}
-	first := known[0].condition()
-	first.Type = ready
+func (w *Writer) outlook(known []*Error) (metav1.Condition, *Error) {
+	first := known[0]
 	if w.Deleting() {
-		reason, since := known[0].Reason, w.Now().Sub(w.obj.GetDeletionTimestamp().Time)
+		reason, since := first.Reason, w.Now().Sub(w.obj.GetDeletionTimestamp().Time)
 		if since >= stuckAfter {
 			reason = "DeletionStuck"
 		}
-		return []metav1.Condition{first, True(degraded, reason, known[0].Message)}
+		return True(degraded, reason, first.Message), first
 	}
 	for _, e := range known {
 		if e.Stalled {
-			return []metav1.Condition{first, True(stalled, e.Reason, e.Message)}
+			return True(stalled, e.Reason, e.Message), e
 		}
 	}
-	return []metav1.Condition{first, True(reconciling, "Progressing", first.Message)}
+	return True(reconciling, progressing, first.Message), first
 }
 
 // markPaused sets the Paused condition and removes the Reconciling condition. It returns the message of the Paused
@@ -112,16 +112,22 @@ func (w *Writer) markPaused() string {
 	return message
 }
 
-// set sets a condition with the resource's current generation as its observedGeneration, and appends the warnings for
-// that condition to its message.
-func (w *Writer) set(c metav1.Condition) { w.setWithWarnings(c, w.warnings[c.Type]) }
+// set sets a condition with the resource's current generation as its observedGeneration, together with its warnings.
+// It returns the condition as it was set.
+func (w *Writer) set(c metav1.Condition) metav1.Condition {
+	return w.setFrom(c, &Error{Condition: c.Type, Starting: slices.Contains(w.starting, c.Type)})
+}
 
-func (w *Writer) setWithWarnings(c metav1.Condition, warnings []warning.Warning) {
+// setFrom is like set for a condition that reports an error. The message shows the warnings of the error's own
+// condition, because one of them may explain the error.
+func (w *Writer) setFrom(c metav1.Condition, source *Error) metav1.Condition {
+	w.storeWarnings(c.Type, source.Starting && c.Type != reconciling)
 	conditions, _, _ := w.obj.StatusFields()
 	c.ObservedGeneration, c.LastTransitionTime = w.obj.GetGeneration(), metav1.NewTime(w.Now())
-	c.Message = warning.Append(truncate(c.Message, maxMessage), warnings...)
+	c.Message = warning.Append(truncate(c.Message, maxMessage), w.warnings[source.Condition]...)
 	meta.SetStatusCondition(conditions, c)
 	slices.SortFunc(*conditions, func(a, b metav1.Condition) int { return cmp.Compare(rank(a.Type), rank(b.Type)) })
+	return c
 }
 
 // rank returns the sort key of a condition type. Ready comes first, and the other types follow alphabetically.

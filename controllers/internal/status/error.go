@@ -14,7 +14,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
 // Error is an expected problem that prevents a reconcile from reaching the desired state. It is reported to the user in
@@ -35,9 +35,11 @@ type Error struct {
 	// Outage is true if the whole terdut-server is unavailable. A resource that was Ready stays Ready during an outage,
 	// because the outage is reported in the conditions of the TerdutServer instead.
 	Outage bool
+	// Starting is true if the problem is expected while a resource starts. See [Error.AtFirst].
+	Starting bool
 	// After is the delay before the next reconcile. If it is zero, an error that has a cause and is not stalled is
-	// retried with backoff, or after waitRetry if its reason describes a wait. Any other error is retried at the next
-	// resync, or earlier if a watch event arrives.
+	// retried with backoff, or after waitRetry if [Announcements] declares it a wait. Any other error is retried at the
+	// next resync, or earlier if a watch event arrives.
 	After time.Duration
 
 	cause error
@@ -61,10 +63,17 @@ func (e *Error) Because(cause error) *Error {
 	return e
 }
 
-// AtFirst marks the error as expected while a resource is starting up, by appending [phrase.NormalAtFirst] to its
-// message. The error is then recorded as a Normal Event, unless the resource was already Ready. It returns e.
+// AtFirst marks the error as expected while a resource is starting up, and says so in its message. The error is then
+// recorded as a Normal Event, unless the resource was already Ready. It returns e.
 func (e *Error) AtFirst() *Error {
-	e.Message += phrase.NormalAtFirst
+	e.Message += AtFirstRemark
+	e.Starting = true
+	return e
+}
+
+// Quotes declares that the error only rephrases another one, so that it is announced in the same way. It returns e.
+func (e *Error) Quotes(other *Error) *Error {
+	e.Starting = other.Starting
 	return e
 }
 
@@ -87,6 +96,15 @@ func Stalled(condition, reason, format string, args ...any) *Error {
 // Unknown returns an Error that sets its condition to Unknown, for a state that the operator could not determine.
 func Unknown(condition, reason, format string, args ...any) *Error {
 	return &Error{Condition: condition, Reason: reason, Message: fmt.Sprintf(format, args...), Unknown: true}
+}
+
+// Repeat returns an Error that reports the problem in one of a resource's stored conditions again. It omits the
+// warnings, because the current ones are appended to it later.
+func Repeat(resource Object, c *metav1.Condition) *Error {
+	warnings := warning.Of(resource)
+	problem := Waiting("", c.Reason, "%s", warnings.TrimFrom(c.Message))
+	problem.Starting = warnings.Has(c.Type, warning.NormalAtFirst)
+	return problem
 }
 
 // Unreadable returns a stalled Error if the resource contains a value that could not be decoded, and nil otherwise. The
@@ -138,11 +156,11 @@ func splitErrors(err error) (known []*Error, other error) {
 
 // Log logs an error that does not end the reconcile. An expected wait is only logged at the debug level: a postponed
 // reconcile, a conflict, a shutdown, or an outage that the TerdutServer already reports.
-func Log(ctx context.Context, err error, message string, keysAndValues ...any) {
+func (r *Reporter) Log(ctx context.Context, err error, message string, keysAndValues ...any) {
 	log := logf.FromContext(ctx)
 	_, isPostponed := errors.AsType[Later](err)
 	known, isKnown := errors.AsType[*Error](err)
-	isExpected := isKnown && (known.Outage || isWait(known.Reason))
+	isExpected := isKnown && (known.Outage || r.Announce.isWait(known.Reason))
 	if isPostponed || isExpected || apierrors.IsConflict(err) || errors.Is(err, context.Canceled) {
 		log.V(1).Info(message, append(keysAndValues, "wait", err.Error())...)
 		return

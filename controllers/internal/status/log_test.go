@@ -25,7 +25,8 @@ func TestOnlyErrorsAreLoggedAsErrors(t *testing.T) {
 	} {
 		var line string
 		log := funcr.New(func(_, args string) { line = args }, funcr.Options{Verbosity: 1})
-		Log(logr.NewContext(t.Context(), log), err, "read the policy")
+		reporter := &Reporter{Announce: announcements}
+		reporter.Log(logr.NewContext(t.Context(), log), err, "read the policy")
 		if line == "" || strings.Contains(line, `"error"=`) != isError {
 			t.Errorf("%v is logged as %q", err, line)
 		}

@@ -42,8 +42,8 @@ const (
 	degraded    = "Degraded"
 )
 
-// cannotPage is the type of the condition that reports that the alerts of a team reach nobody.
-const cannotPage = "CannotPage"
+// progressing is the reason for work in progress that all of the operator's custom resources share.
+const progressing = "Progressing"
 
 const (
 	// stuckAfter is how long the deletion of a resource may be blocked before its Degraded condition reports the reason
@@ -80,6 +80,7 @@ const ErrStale = Later(conflictRetry)
 type Object interface {
 	client.Object
 	StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string)
+	StatusWarnings() *[]warning.Entry
 }
 
 // Reporter holds the clients and settings that a controller needs to report the status of its resources. It creates a
@@ -102,6 +103,8 @@ type Reporter struct {
 	Namespaced bool
 	// Discovery is a client for the API server's discovery endpoints.
 	Discovery rest.Interface
+	// Announce declares how the conditions become Events.
+	Announce Announcements
 
 	// failures tracks the resources whose last reconcile failed with an unexpected error. It maps the UID of a resource
 	// to a failure value.
@@ -134,8 +137,10 @@ type Writer struct {
 	success metav1.Condition
 	// degradedCondition is the Degraded condition to set. It is nil if the resource is not degraded.
 	degradedCondition *metav1.Condition
-	// warnings maps a condition type to the warnings that are appended to its message.
+	// warnings maps a condition type to its warnings.
 	warnings map[string][]warning.Warning
+	// starting lists the condition types that were passed to [Writer.AtFirst].
+	starting []string
 }
 
 // For returns a Writer for one reconcile of obj. Call it right after reading obj, before modifying it.
@@ -253,7 +258,9 @@ func (w *Writer) WasEverApplied() bool {
 // Save writes the status if the resource has changed in memory since it was last read or saved. It returns ErrStale if
 // the resource no longer exists.
 func (w *Writer) Save(ctx context.Context) error {
-	if equality.Semantic.DeepEqual(w.obj, w.saved) {
+	w.pruneWarnings()
+	// DeepEqual does not distinguish an empty list of warnings from the missing list of an earlier operator version.
+	if equality.Semantic.DeepEqual(w.obj, w.saved) && slices.Equal(warning.Of(w.obj), warning.Of(w.saved)) {
 		return nil
 	}
 	// Omit managedFields from the request, because the API server would spend time decoding them and then ignore them.
@@ -265,7 +272,7 @@ func (w *Writer) Save(ctx context.Context) error {
 	case err != nil:
 		return fmt.Errorf("update the status: %w", err)
 	}
-	w.tellRecovery()
+	w.tellRecoveries()
 	w.saved = clone(w.obj)
 	return nil
 }
@@ -274,11 +281,11 @@ func (w *Writer) Save(ctx context.Context) error {
 // [Writer.Finish], it does not compute the Ready condition, so it suits a reconciler that only manages some of a
 // resource's conditions.
 func (w *Writer) SaveConditions(ctx context.Context, conditions ...metav1.Condition) error {
+	var written []metav1.Condition
 	for _, c := range conditions {
-		w.set(c)
+		written = append(written, w.set(c))
 	}
-	before, _, _ := w.saved.StatusFields()
-	news := changes(*before, conditions)
+	news := w.changes(written)
 	err := w.Save(ctx)
 	w.tellSaved(news, err)
 	return err
@@ -418,9 +425,9 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 	}
 	reported := *after
 	if len(*before) == 0 {
-		reported = slices.DeleteFunc(slices.Clone(reported), isExpectedOfNewObject)
+		reported = slices.DeleteFunc(slices.Clone(reported), w.Announce.isExpectedOfNewObject)
 	}
-	news := changes(*before, reported)
+	news := w.changes(reported)
 	// Write the status even if the reconcile has timed out. Slow admission webhooks can make every reconcile exceed its
 	// deadline, and the status would then never be updated.
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
@@ -438,7 +445,7 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 		case e.After > 0:
 			w.RequeueAfter(jitter(e.After))
 		// controller-runtime would log and count a returned error as a failure.
-		case e.cause != nil && isWait(e.Reason):
+		case e.cause != nil && w.Announce.isWait(e.Reason):
 			w.RequeueAfter(jitter(waitRetry))
 		case e.cause != nil && !e.Stalled:
 			other = errors.Join(other, e)

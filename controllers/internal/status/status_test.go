@@ -17,6 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
 const domain = "example.com"
@@ -26,6 +28,7 @@ type thing struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Status            struct {
 		Conditions         []metav1.Condition `json:"conditions"`
+		Warnings           []warning.Entry    `json:"warnings,omitzero"`
 		ObservedGeneration int64              `json:"observedGeneration"`
 		Reconciled         string             `json:"reconciled"`
 	} `json:"status"`
@@ -35,10 +38,13 @@ func (t *thing) StatusFields() (conditions *[]metav1.Condition, observedGenerati
 	return &t.Status.Conditions, &t.Status.ObservedGeneration, &t.Status.Reconciled
 }
 
+func (t *thing) StatusWarnings() *[]warning.Entry { return &t.Status.Warnings }
+
 func (t *thing) DeepCopyObject() runtime.Object {
 	out := *t
 	out.ObjectMeta = *t.ObjectMeta.DeepCopy()
 	out.Status.Conditions = slices.Clone(t.Status.Conditions)
+	out.Status.Warnings = slices.Clone(t.Status.Warnings)
 	return &out
 }
 
@@ -53,6 +59,14 @@ func (t *thing) conditions() string {
 
 var now = time.Date(2031, 1, 1, 0, 0, 0, 0, time.UTC)
 
+var announcements = Announcements{
+	Progress:      []string{"RolloutInProgress"},
+	Waits:         []string{"WaitingForServer", "WaitingForTeam"},
+	Intended:      []string{"Suspended"},
+	CommonAtFirst: map[string]string{"MonitoringReady": "DependencyNotInstalled"},
+	Alarms:        map[string]Recovery{"OnFire": {Reason: "Extinguished", Format: "%s has ended"}},
+}
+
 // reporter returns a Reporter whose fake client contains obj, and the Reporter's Event recorder. It updates obj to the
 // stored version.
 func reporter(t *testing.T, obj *thing, funcs interceptor.Funcs) (*Reporter, *events.FakeRecorder) {
@@ -64,7 +78,10 @@ func reporter(t *testing.T, obj *thing, funcs interceptor.Funcs) (*Reporter, *ev
 		t.Fatal(err)
 	}
 	recorder := events.NewFakeRecorder(20)
-	return &Reporter{Client: c, Live: c, Recorder: recorder, Resync: 10 * time.Minute, Domain: domain, Now: func() time.Time { return now }}, recorder
+	return &Reporter{
+		Client: c, Live: c, Recorder: recorder, Resync: 10 * time.Minute, Domain: domain, Now: func() time.Time { return now },
+		Announce: announcements,
+	}, recorder
 }
 
 // settled returns a Ready object whose current generation has been applied. In contrast, fresh returns an object that

@@ -108,6 +108,7 @@ func observe(
 		switch {
 		case errors.As(err, &problem) && !countsForReady(app, p, problem):
 			found.SetCondition(status.False(p.condition, problem.Reason, problem.Message))
+			w.AtFirst(p.condition, problem.Starting)
 			w.RequeueAfter(cmp.Or(problem.After, 2*w.Resync))
 			if problem.Reason == v1alpha1.ReasonIdle {
 				w.Stopped(problem.Reason, problem.Message)
@@ -131,6 +132,7 @@ func observe(
 	}
 	if rep.Degraded != nil {
 		w.Degraded(rep.Degraded.Reason, rep.Degraded.Message)
+		w.AtFirst(v1alpha1.ConditionDegraded, rep.Degraded.Starting)
 		w.RequeueAfter(status.PollInterval)
 	}
 	found.Add(choice.RollbackProblem(app))

@@ -158,7 +158,7 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 			"the restore of the volume from %s is being retried: %s", repository, cause)
 	case stuck != nil:
 		problem = status.Waiting("", stuck.Reason,
-			"the restore of the volume cannot start: %s%s", stuck.Message, UnboundHint(app, snap))
+			"the restore of the volume cannot start: %s%s", stuck.Message, UnboundHint(app, snap)).Quotes(stuck)
 	}
 	problem.After = live.ResticInterval
 	return problem

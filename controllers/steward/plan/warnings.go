@@ -2,9 +2,7 @@ package plan
 
 import (
 	"slices"
-	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
@@ -22,6 +20,7 @@ func (c comparison) addWarnings(changes []preview.Change) {
 	for _, all := range c.before.results.Warnings() {
 		before.Insert(all...)
 	}
+	reported := warning.Of(c.stored).Texts()
 	isTriggered := func(w warning.Warning) bool { return w.Pending && c.after.choice.RollbackTo == 0 }
 	isIntroduced := func(w warning.Warning) bool { return !before.Has(w) || isTriggered(w) }
 	for condition, all := range c.after.results.Warnings() {
@@ -34,7 +33,6 @@ func (c comparison) addWarnings(changes []preview.Change) {
 				i = found
 			}
 			change := &changes[i]
-			hasIt := func(stored metav1.Condition) bool { return strings.Contains(stored.Message, w.Text) }
 			// A warning that matches no case is not shown. It is not new, yet the stored status does not contain it, so
 			// it may have been produced only because the user cannot read some object.
 			switch {
@@ -42,7 +40,7 @@ func (c comparison) addWarnings(changes []preview.Change) {
 				change.Warn(w)
 			case isTriggered(w):
 				change.Warnings = append(change.Warnings, w)
-			case slices.ContainsFunc(c.stored.Status.Conditions, hasIt), slices.Contains(ofMigration, w):
+			case slices.Contains(reported, w.Text), slices.Contains(ofMigration, w):
 				change.Standing = append(change.Standing, w)
 				// The warnings for a changed route also include those that applied before the change. Remove the
 				// duplicate, so that it is not reported as new.

@@ -45,7 +45,7 @@ func (rep *Report) ClassifyShortage(app *v1alpha1.Application, s Shortage) (stri
 	// Pods are not watched, so their state has to be polled.
 	problem.After = status.PollInterval
 	if s.Cause != nil {
-		problem.Reason = s.Cause.Reason
+		problem.Reason, problem.Starting = s.Cause.Reason, s.Cause.Starting
 		problem.Message += ": " + s.Cause.Message
 	}
 	switch {

@@ -89,7 +89,7 @@ func (rep *Report) degradedOrDown(ref kinds.Ref, d *appsv1.Deployment, problem *
 		rep.Down = true
 		return "", problem
 	}
-	rep.degrade(status.Waiting("", problem.Reason, "%s: %s", ref, problem.Message))
+	rep.degrade(status.Waiting("", problem.Reason, "%s: %s", ref, problem.Message).Quotes(problem))
 	return fmt.Sprintf("%d of %d pods are ready", d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1)), nil
 }
 

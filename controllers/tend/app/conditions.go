@@ -12,6 +12,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
+// Announcements declares how the conditions of an App become Events.
+var Announcements = status.Announcements{
+	Intended: []string{v1alpha1.ReasonRequested, v1alpha1.ReasonSuspended, v1alpha1.ReasonInReview},
+}
+
 // ready returns a condition with the status True and the reason Ready.
 func ready(conditionType, message string) metav1.Condition {
 	return status.True(conditionType, v1alpha1.ReasonReady, message)

@@ -26,13 +26,14 @@ func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbo
 	found.Add(sandbox.CheckCaps(box.App, box.Class))
 
 	exceeded, quotaErr := r.applyQuota(ctx, w, box)
-	limits := sandbox.Describe(sandbox.Caps(box.App, box.Class))
-	found.Report(quotaErr, ready(v1alpha1.ConditionCapsEnforced, warning.Append(limits, exceeded...)))
+	limits, tooSmall := sandbox.Describe(sandbox.Caps(box.App, box.Class))
+	w.Note(v1alpha1.ConditionCapsEnforced, append(exceeded, tooSmall)...)
+	found.Report(quotaErr, ready(v1alpha1.ConditionCapsEnforced, limits))
 
 	foreign, perimeterErr := r.applyPerimeter(ctx, w, box)
 	unchecked, routesErr := r.observeRoutes(ctx, box)
 	applied := status.Count(len(box.Class.Spec.Policies), "network policy is applied", "network policies are applied")
-	applied = warning.Append(applied, unchecked)
+	w.Note(v1alpha1.ConditionPerimeterReady, unchecked)
 	found.Report(cmp.Or(perimeterErr, box.CheckPolicies(foreign)), ready(v1alpha1.ConditionPerimeterReady, applied))
 
 	wiringErr := errors.Join(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Data()), r.applyPullSecret(ctx, w, box))

@@ -41,7 +41,7 @@ func warnOfExpiry(w *status.Writer, app *v1alpha1.App) {
 // It reports the result in the Running condition.
 func (r *Reconciler) suspendOrResume(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
 	if box.Stop == "" {
-		found.Report(r.resume(ctx, w, box), ready(v1alpha1.ConditionRunning, box.RunningMessage(w.Now())))
+		found.Report(r.resume(ctx, w, box), running(w, box))
 		return found
 	}
 	w.RequeueAfter(sandbox.PodGrace)
@@ -67,6 +67,13 @@ func (r *Reconciler) suspendOrResume(ctx context.Context, w *status.Writer, box 
 	return found
 }
 
+// running returns the Running condition of a sandbox that is not suspended, and notes its warnings.
+func running(w *status.Writer, box sandbox.Sandbox) metav1.Condition {
+	message, warnings := box.RunningMessage(w.Now())
+	w.Note(v1alpha1.ConditionRunning, warnings...)
+	return ready(v1alpha1.ConditionRunning, message)
+}
+
 // enforceWithoutClass removes former owners and carries out a suspension when the sandbox cannot be rendered, for
 // example because its AppClass is missing.
 //
@@ -82,7 +89,7 @@ func (r *Reconciler) enforceWithoutClass(ctx context.Context, w *status.Writer, 
 		// Refresh the message of the Running condition. It may still describe a budget, which is not enforced without
 		// the AppClass.
 		if meta.IsStatusConditionTrue(box.App.Status.Conditions, v1alpha1.ConditionRunning) {
-			found.SetCondition(ready(v1alpha1.ConditionRunning, box.RunningMessage(w.Now())))
+			found.SetCondition(running(w, box))
 		}
 		return found
 	}

@@ -20,7 +20,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
 // Workers is the number of Apps whose promotions are reconciled concurrently. A single Git server can occupy at most a
@@ -239,7 +238,7 @@ func (p *promoter) report(ctx context.Context, problem error) error {
 		condition = asCondition(problem)
 	}
 	if p.base != nil {
-		condition.Message = warning.Append(condition.Message, promotion.MissingManifest(p.app, p.base))
+		p.w.Note(condition.Type, promotion.MissingManifest(p.app, p.base))
 	}
 	return p.w.SaveConditions(ctx, condition)
 }

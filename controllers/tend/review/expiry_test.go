@@ -53,9 +53,12 @@ func TestStoredRefusals(t *testing.T) {
 		w.app.Spec.Promotion.Image = image
 		w.app.Status.Conditions = []metav1.Condition{status.False(v1alpha1.ConditionPromotion, v1alpha1.ReasonExpired, message)}
 		w.expectReconcile(want)
+		// The refusal has been converted, so it no longer depends on the message.
+		w.app.Status.Conditions[0].Message = "reworded"
 		w.expectReconcile(want)
 		w.requestPromotion("2")
 		w.expectReconcile("InReview InReview")
+		w.Expect(w.app.Status.RefusedPromotion).To(BeNil())
 	}
 }
 

@@ -39,10 +39,12 @@ type promoter struct {
 // follow accepts a new promotion request from the spec, if there is one, and synchronizes the accepted request with the
 // Git server. If the new request is rejected, follow still tracks the pull request of the previous one.
 func (p *promoter) follow(ctx context.Context) error {
+	now := p.w.Now()
+	p.app.Status.RefusedPromotion = promotion.Refusal(p.app, now)
 	if !promotion.IsNew(p.app) {
 		return p.sync(ctx)
 	}
-	next, err := promotion.Accept(p.app, p.class, p.w.Now())
+	next, err := promotion.Accept(p.app, p.class, now)
 	if err != nil {
 		syncErr := p.sync(ctx)
 		return cmp.Or(err, syncErr)
@@ -96,9 +98,8 @@ func (p *promoter) isPromoted(ctx context.Context, next *v1alpha1.Promotion) (bo
 func (p *promoter) savePromotion(ctx context.Context) error {
 	state, condition := promotion.Observe(p.app)
 	p.app.Status.State = state
-	// Do not overwrite the Promotion condition if it reports that the new request was rejected because the App had
-	// expired. The condition is the only record of that rejection.
-	if promotion.WasRejectedAsExpired(p.app) {
+	// While a new request is refused, the Promotion condition reports that refusal instead.
+	if p.app.Status.RefusedPromotion != nil {
 		return p.w.Save(ctx)
 	}
 	return p.w.SaveConditions(ctx, condition)

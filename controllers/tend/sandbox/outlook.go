@@ -10,9 +10,9 @@ import (
 )
 
 // RunningMessage returns the message of the Running condition for a sandbox that is not suspended. The message explains
-// when the expiry or the budget will suspend the sandbox, and includes a warning if that will happen soon.
-func (s Sandbox) RunningMessage(now time.Time) string {
-	message := "the sandbox is not suspended"
+// when the expiry or the budget will suspend the sandbox, and comes with a warning if that will happen soon.
+func (s Sandbox) RunningMessage(now time.Time) (message string, warnings []warning.Warning) {
+	message = "the sandbox is not suspended"
 	expiry := Expiry(s.App)
 	if expiry != nil {
 		message += "; it expires on " + FormatTime(expiry.Time) + ", which stops its pods but keeps its volumes"
@@ -20,11 +20,11 @@ func (s Sandbox) RunningMessage(now time.Time) string {
 	budgetOutlook, budgetWarning := s.describeBudget(now)
 	message += budgetOutlook
 	if days := WarningDue(expiry, now); days != 0 {
-		message = warning.Append(message, warning.Hint(
+		warnings = append(warnings, warning.Hint(
 			"the sandbox expires within %s. To keep it running, set a later spec.expiry",
 			status.Count(days, "day", "days")))
 	}
-	return warning.Append(message, budgetWarning)
+	return message, append(warnings, budgetWarning)
 }
 
 // describeBudget returns a clause for the Running condition's message that explains what happens when the sandbox

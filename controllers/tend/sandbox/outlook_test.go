@@ -7,6 +7,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
 func TestRunningMessage(t *testing.T) {
@@ -36,7 +37,8 @@ func TestRunningMessage(t *testing.T) {
 		box := Sandbox{App: &v1alpha1.App{}, Class: &v1alpha1.AppClass{}}
 		g.Expect(yaml.UnmarshalStrict([]byte(c.app), box.App)).To(Succeed())
 		g.Expect(yaml.UnmarshalStrict([]byte(c.class), &box.Class.Spec)).To(Succeed())
-		g.Expect(box.RunningMessage(noon)).To(Equal("the sandbox is not suspended"+c.want), name)
+		message, warnings := box.RunningMessage(noon)
+		g.Expect(warning.Append(message, warnings...)).To(Equal("the sandbox is not suspended"+c.want), name)
 	}
 }
 

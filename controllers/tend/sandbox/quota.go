@@ -69,16 +69,16 @@ func CheckCaps(app *v1alpha1.App, class *v1alpha1.AppClass) error {
 	return nil
 }
 
-// Describe formats the limits of a sandbox for a condition message. It adds a warning if the storage limit is below one
-// megabyte, which usually means that the unit is missing. That mistake would otherwise go unnoticed until the first
-// volume is created.
-func Describe(caps v1alpha1.Caps) string {
+// Describe formats the limits of a sandbox for a condition message. It also returns a warning if the storage limit is
+// below one megabyte, which usually means that the unit is missing. That mistake would otherwise go unnoticed until
+// the first volume is created.
+func Describe(caps v1alpha1.Caps) (string, warning.Warning) {
 	text := fmt.Sprintf("%s CPU, %s memory, %s storage, %s", caps.CPU, caps.Memory, caps.Storage, status.Count(caps.Pods, "pod", "pods"))
 	if exceeds("1M", caps.Storage) {
-		return warning.Append(text, warning.Mistake(
-			"the storage limit is less than a megabyte, which is too small for any volume. Write a size such as 10Gi"))
+		return text, warning.Mistake(
+			"the storage limit is less than a megabyte, which is too small for any volume. Write a size such as 10Gi")
 	}
-	return text
+	return text, warning.Warning{}
 }
 
 // QuotaWarnings returns a warning if the sandbox uses more resources than the given ResourceQuota allows. Kubernetes

@@ -5,7 +5,6 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/terduttest"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/differences"
 )
@@ -19,7 +18,7 @@ func TestWebhookOfAnotherFormSaysThatItsGuardsAreOff(t *testing.T) {
 	f = withSource(base)
 	message := f.syncedMessage()
 	f.Expect(message).To(And(ContainSubstring("two checks are disabled"), Not(ContainSubstring(f.key()))))
-	f.Expect(conditiontext.Warnings(message)).To(HaveLen(1))
+	f.Expect(f.source.Status.Warnings).To(HaveLen(1))
 	f.Expect(f.sync()).To(Equal(isReady))
 	f.Expect(f.syncedMessage()).To(Equal(message))
 }

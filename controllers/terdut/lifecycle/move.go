@@ -125,7 +125,7 @@ func (r *Reconciler[T]) expireFormer(ctx context.Context, w *status.Writer, reso
 			if err == nil {
 				continue
 			}
-			status.Log(ctx, err, "delete the object in the previous team", "server", former.Server, "team", former.TeamID)
+			w.Log(ctx, err, "delete the object in the previous team", "server", former.Server, "team", former.TeamID)
 			wait = formerRetry
 		}
 		w.RequeueAfter(wait)

@@ -23,7 +23,7 @@ func WarnOfSilentLevels(
 		silent, err = silentLevels(ctx, rule, at, true)
 	}
 	if err != nil {
-		status.Log(ctx, err, "find out whether each level has anybody to page")
+		w.Log(ctx, err, "find out whether each level has anybody to page")
 	}
 	w.Warn(condition, v1alpha1.ReasonNobodyToPage, silent...)
 }

@@ -86,7 +86,7 @@ func conditionWithoutRule(f *facts) *metav1.Condition {
 	withUnknownUser := findUnknownUser(f.rules)
 	if withUnknownUser != nil {
 		cause = "has a TerdutEscalationRule with an unknown user"
-		problem, _ := warning.Cut(record.Ready(withUnknownUser).Message)
+		problem := warning.Of(withUnknownUser).TrimFrom(record.Ready(withUnknownUser).Message)
 		advice = fmt.Sprintf("see TerdutEscalationRule %q: %s", withUnknownUser.Name, problem)
 	}
 	switch {

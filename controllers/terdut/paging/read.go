@@ -68,7 +68,7 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 		fresh := w.Forced() || (Current(team) == nil && !f.ruleIsLeaving)
 		f.policy, err = at.Policy(ctx, record.Of(team).ID, fresh)
 		if err != nil {
-			status.Log(ctx, err, "read the policy of the team")
+			w.Log(ctx, err, "read the policy of the team")
 			w.RequeueAfter(policyRetry)
 		}
 	}

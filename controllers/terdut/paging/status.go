@@ -13,11 +13,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
 // Observe computes the CannotPage condition for a TerdutTeam whose server is up, and returns it for the caller to set.
@@ -26,7 +26,7 @@ import (
 func Observe(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) []metav1.Condition {
 	f, err := read(ctx, w, team, at)
 	if err != nil {
-		status.Log(ctx, err, "find out whether the team has anybody to page")
+		w.Log(ctx, err, "find out whether the team has anybody to page")
 		w.RequeueAfter(policyRetry)
 		return nil
 	}
@@ -44,11 +44,12 @@ const startGrace = time.Minute
 // markStarting marks the CannotPage condition of a new team whose rule has not been applied yet as normal at first, so
 // that it is recorded as a Normal Event. The Warning follows if the condition remains after startGrace.
 func markStarting(w *status.Writer, f *facts, c metav1.Condition) metav1.Condition {
-	c.Message = strings.TrimSuffix(c.Message, phrase.NormalAtFirst)
+	c.Message = strings.TrimSuffix(c.Message, status.AtFirstRemark)
 	left := f.team.CreationTimestamp.Add(startGrace).Sub(w.Now())
 	awaitsRule := !LacksNtfy(f.server) && !f.isLost && !f.hasNoWebhook && f.appliedRule() == nil
 	if c.Status == metav1.ConditionTrue && awaitsRule && left > 0 {
-		c.Message += phrase.NormalAtFirst
+		c.Message += status.AtFirstRemark
+		w.AtFirst(c.Type, true)
 		w.RequeueAfter(left)
 	}
 	return c
@@ -130,6 +131,7 @@ func CopyToSource(ctx context.Context, w *status.Writer, source *v1alpha1.Terdut
 	// The UnmanagedPolicy reason is normally not copied. The exception is when an escalation rule names an unknown
 	// user, which is reported even while the previous policy still pages someone.
 	if c := Current(team); c != nil && (c.Reason != v1alpha1.ReasonUnmanagedPolicy || findUnknownUser(rules) != nil) {
+		w.AtFirst(c.Type, warning.Of(team).Has(c.Type, warning.NormalAtFirst))
 		return w.SaveConditions(ctx, *c)
 	}
 	meta.RemoveStatusCondition(&source.Status.Conditions, v1alpha1.ConditionCannotPage)

@@ -24,6 +24,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/remote"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
 // thing is the custom resource of these tests.
@@ -44,6 +45,7 @@ type spec struct {
 
 type thingStatus struct {
 	Conditions         []metav1.Condition `json:"conditions"`
+	Warnings           []warning.Entry    `json:"warnings,omitzero"`
 	ObservedGeneration int64              `json:"observedGeneration"`
 	Reconciled         string             `json:"reconciled"`
 	// State is a remote.State encoded as JSON. Owner is the UID of the resource for which the state was written.
@@ -57,10 +59,13 @@ func (t *thing) StatusFields() (conditions *[]metav1.Condition, observedGenerati
 	return &t.Status.Conditions, &t.Status.ObservedGeneration, &t.Status.Reconciled
 }
 
+func (t *thing) StatusWarnings() *[]warning.Entry { return &t.Status.Warnings }
+
 func (t *thing) DeepCopyObject() runtime.Object {
 	out := *t
 	out.ObjectMeta = *t.ObjectMeta.DeepCopy()
 	out.Status.Conditions = slices.Clone(t.Status.Conditions)
+	out.Status.Warnings = slices.Clone(t.Status.Warnings)
 	return &out
 }
 

@@ -71,8 +71,9 @@ func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutSe
 		return
 	}
 	listener := gatewayListener(server, r.DefaultGateway)
-	if problem := route.NotAccepted(object); problem != "" {
-		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", listener, problem)
+	if problem := route.NotAccepted(object); problem != nil {
+		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s",
+			listener, problem.Message).Quotes(problem)
 		e.After = unwatchedPollInterval
 		found.Add(e)
 		return

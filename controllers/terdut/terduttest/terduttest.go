@@ -25,6 +25,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/announce"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/remote"
@@ -60,7 +61,10 @@ func New(t *testing.T) *Fixture {
 	f := &Fixture{WithT: gomega.NewWithT(t), Events: events.NewFakeRecorder(100), Now: time.Now(), t: t}
 	f.Cluster = f.newCluster()
 	now := func() time.Time { return f.Now }
-	f.Reporter = &status.Reporter{Client: f.Cluster, Live: f.Cluster, Recorder: f.Events, Resync: time.Hour, Domain: v1alpha1.Domain, Now: now}
+	f.Reporter = &status.Reporter{
+		Client: f.Cluster, Live: f.Cluster, Recorder: f.Events, Resync: time.Hour, Domain: v1alpha1.Domain, Now: now,
+		Announce: announce.Conditions,
+	}
 
 	var err error
 	f.Remote, err = refserver.New(refserver.Options{SkipValidation: true})

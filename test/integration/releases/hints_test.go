@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
 // newHint begins a hint that no fixture has stored, and that the upgrade therefore reports once.
@@ -56,6 +56,9 @@ func (u upgrade) rewordedHintsAreReportedOnce() {
 			continue
 		}
 		current := u.warnings(now.Cluster[key])
+		if len(current) > 0 {
+			u.Expect(field(now.Cluster[key], "status", "warnings")).NotTo(BeEmpty(), "%s is not converted", key)
+		}
 		reworded := slices.DeleteFunc(u.warnings(stored), func(text string) bool { return slices.Contains(current, text) })
 
 		var reported []string
@@ -77,10 +80,5 @@ func (u upgrade) rewordedHintsAreReportedOnce() {
 
 // warnings returns the warnings in all conditions of an Application.
 func (u upgrade) warnings(app *unstructured.Unstructured) []string {
-	var all []string
-	for _, condition := range u.application(app).Status.Conditions {
-		all = append(all, conditiontext.Warnings(condition.Message)...)
-	}
-	slices.Sort(all)
-	return slices.Compact(all)
+	return warning.Of(u.application(app)).Texts()
 }

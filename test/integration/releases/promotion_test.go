@@ -27,6 +27,7 @@ func (u upgrade) expiredPromotionStaysRejected() {
 	u.patch(app, `{"spec": {"expiry": "2100-01-01T00:00:00Z"}}`)
 	u.awaitPromotion(expired, tend.ReasonExpired)
 	u.Expect(u.forge.dump(u.t.Context())).To(Equal(before))
+	u.Expect(field(u.current().Cluster[expired], "status", "refusedPromotion", "request")).To(Equal("1"))
 
 	u.patch(app, `{"spec": {"promotion": {"request": "2"}}}`)
 	u.awaitPromotion(expired, tend.ReasonInReview)

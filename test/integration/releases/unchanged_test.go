@@ -18,7 +18,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
@@ -382,7 +381,7 @@ func (u upgrade) noDriftIsReported() {
 
 // noWarningIsRepeated checks that no Event is emitted for a warning that was already in the stored status.
 func (u upgrade) noWarningIsRepeated() {
-	u.Expect(fmt.Sprint(field(u.stored.Cluster[drilling], "status"))).To(ContainSubstring(conditiontext.WarningSeparator))
+	u.Expect(fmt.Sprint(field(u.stored.Cluster[drilling], "status"))).To(ContainSubstring("; warning: "))
 	events := &eventsv1.EventList{}
 	u.Expect(u.Admin.List(u.t.Context(), events)).To(Succeed())
 	for _, e := range events.Items {

@@ -87,8 +87,8 @@
   foundBy: Scenarios/rename$
   what: The status is written at the end of each reconcile, whether it differs or not.
   file: controllers/internal/status/status.go
-  old: 'if equality.Semantic.DeepEqual(w.obj, w.saved) {'
-  new: 'if equality.Semantic.DeepEqual(w.obj, nil) {'
+  old: 'if equality.Semantic.DeepEqual(w.obj, w.saved) &&'
+  new: 'if equality.Semantic.DeepEqual(w.obj, nil) &&'
 - name: released-before-the-clean-up
   what: The finalizer is removed although the clean-up has failed.
   file: controllers/terdut/lifecycle/finalize.go

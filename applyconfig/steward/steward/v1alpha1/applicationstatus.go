@@ -3,6 +3,7 @@
 package v1alpha1
 
 import (
+	shared "git.ryuvia.com/niklas/terdut-operator/api/shared"
 	v1 "k8s.io/client-go/applyconfigurations/meta/v1"
 )
 
@@ -14,6 +15,8 @@ type ApplicationStatusApplyConfiguration struct {
 	// conditions contains the Ready condition, and a condition for each part of the Application that the spec
 	// configures.
 	Conditions []v1.ConditionApplyConfiguration `json:"conditions,omitempty"`
+	// warnings lists the warnings of all conditions.
+	Warnings []shared.Warning `json:"warnings,omitempty"`
 	// observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
 	// generation has been applied.
 	ObservedGeneration *int64 `json:"observedGeneration,omitempty"`
@@ -62,6 +65,16 @@ func (b *ApplicationStatusApplyConfiguration) WithConditions(values ...*v1.Condi
 			panic("nil value passed to WithConditions")
 		}
 		b.Conditions = append(b.Conditions, *values[i])
+	}
+	return b
+}
+
+// WithWarnings adds the given value to the Warnings field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Warnings field.
+func (b *ApplicationStatusApplyConfiguration) WithWarnings(values ...shared.Warning) *ApplicationStatusApplyConfiguration {
+	for i := range values {
+		b.Warnings = append(b.Warnings, values[i])
 	}
 	return b
 }

@@ -3,6 +3,7 @@
 package v1alpha1
 
 import (
+	shared "git.ryuvia.com/niklas/terdut-operator/api/shared"
 	tendv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1 "k8s.io/client-go/applyconfigurations/meta/v1"
 )
@@ -14,6 +15,8 @@ import (
 type AppStatusApplyConfiguration struct {
 	// conditions contains Ready, Running, Build, Promotion and CostKnown, and a condition for each part of the sandbox.
 	Conditions []v1.ConditionApplyConfiguration `json:"conditions,omitempty"`
+	// warnings lists the warnings of all conditions.
+	Warnings []shared.Warning `json:"warnings,omitempty"`
 	// observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
 	// generation has been applied.
 	ObservedGeneration *int64 `json:"observedGeneration,omitempty"`
@@ -30,6 +33,9 @@ type AppStatusApplyConfiguration struct {
 	AttestationRefs []string `json:"attestationRefs,omitempty"`
 	// promotion describes the last promotion request that the operator accepted, and its outcome.
 	Promotion *PromotionApplyConfiguration `json:"promotion,omitempty"`
+	// refusedPromotion identifies the request in spec.promotion if it was made while the App was expired. That request
+	// stays refused after the sandbox is extended.
+	RefusedPromotion *RefusedPromotionApplyConfiguration `json:"refusedPromotion,omitempty"`
 	// production describes the App's folder on the base branch of the production repository, as the operator last read
 	// it. It is not updated while a pull request is in review.
 	Production *ProductionApplyConfiguration `json:"production,omitempty"`
@@ -57,6 +63,16 @@ func (b *AppStatusApplyConfiguration) WithConditions(values ...*v1.ConditionAppl
 			panic("nil value passed to WithConditions")
 		}
 		b.Conditions = append(b.Conditions, *values[i])
+	}
+	return b
+}
+
+// WithWarnings adds the given value to the Warnings field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Warnings field.
+func (b *AppStatusApplyConfiguration) WithWarnings(values ...shared.Warning) *AppStatusApplyConfiguration {
+	for i := range values {
+		b.Warnings = append(b.Warnings, values[i])
 	}
 	return b
 }
@@ -116,6 +132,14 @@ func (b *AppStatusApplyConfiguration) WithAttestationRefs(values ...string) *App
 // If called multiple times, the Promotion field is set to the value of the last call.
 func (b *AppStatusApplyConfiguration) WithPromotion(value *PromotionApplyConfiguration) *AppStatusApplyConfiguration {
 	b.Promotion = value
+	return b
+}
+
+// WithRefusedPromotion sets the RefusedPromotion field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the RefusedPromotion field is set to the value of the last call.
+func (b *AppStatusApplyConfiguration) WithRefusedPromotion(value *RefusedPromotionApplyConfiguration) *AppStatusApplyConfiguration {
+	b.RefusedPromotion = value
 	return b
 }
 

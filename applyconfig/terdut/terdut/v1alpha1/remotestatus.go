@@ -3,6 +3,7 @@
 package v1alpha1
 
 import (
+	shared "git.ryuvia.com/niklas/terdut-operator/api/shared"
 	v1 "k8s.io/client-go/applyconfigurations/meta/v1"
 )
 
@@ -15,6 +16,8 @@ type RemoteStatusApplyConfiguration struct {
 	// CredentialsReady. Reconciling, Stalled, Paused and Degraded are present only while they are True. CannotPage is
 	// True if an alert for the team would not page anyone.
 	Conditions []v1.ConditionApplyConfiguration `json:"conditions,omitempty"`
+	// warnings lists the warnings of all conditions.
+	Warnings []shared.Warning `json:"warnings,omitempty"`
 	// observedGeneration is the last generation of the spec that the operator applied to the server. It is -1 until the
 	// first generation has been applied.
 	ObservedGeneration *int64 `json:"observedGeneration,omitempty"`
@@ -51,6 +54,16 @@ func (b *RemoteStatusApplyConfiguration) WithConditions(values ...*v1.ConditionA
 			panic("nil value passed to WithConditions")
 		}
 		b.Conditions = append(b.Conditions, *values[i])
+	}
+	return b
+}
+
+// WithWarnings adds the given value to the Warnings field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Warnings field.
+func (b *RemoteStatusApplyConfiguration) WithWarnings(values ...shared.Warning) *RemoteStatusApplyConfiguration {
+	for i := range values {
+		b.Warnings = append(b.Warnings, values[i])
 	}
 	return b
 }

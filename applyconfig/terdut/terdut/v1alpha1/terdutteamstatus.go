@@ -3,6 +3,7 @@
 package v1alpha1
 
 import (
+	shared "git.ryuvia.com/niklas/terdut-operator/api/shared"
 	v1 "k8s.io/client-go/applyconfigurations/meta/v1"
 )
 
@@ -46,6 +47,16 @@ func (b *TerdutTeamStatusApplyConfiguration) WithConditions(values ...*v1.Condit
 			panic("nil value passed to WithConditions")
 		}
 		b.RemoteStatusApplyConfiguration.Conditions = append(b.RemoteStatusApplyConfiguration.Conditions, *values[i])
+	}
+	return b
+}
+
+// WithWarnings adds the given value to the Warnings field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Warnings field.
+func (b *TerdutTeamStatusApplyConfiguration) WithWarnings(values ...shared.Warning) *TerdutTeamStatusApplyConfiguration {
+	for i := range values {
+		b.RemoteStatusApplyConfiguration.Warnings = append(b.RemoteStatusApplyConfiguration.Warnings, values[i])
 	}
 	return b
 }

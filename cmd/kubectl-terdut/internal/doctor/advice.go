@@ -14,7 +14,7 @@ func (s *cluster) advice() []Finding {
 		out = append(out, s.paging()...)
 	}
 	for _, r := range s.resources {
-		for _, text := range resource.Warnings(r.Conditions) {
+		for _, text := range r.Warnings.Texts() {
 			out = append(out, Finding{r.Key(), text, fill(describe, r)})
 		}
 		if advice := resource.ScheduleAdvice(r.Object); advice != "" {

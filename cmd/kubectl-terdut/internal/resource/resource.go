@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
 // Resource is one of the operator's custom resources, with its decoded conditions. Commands print it in this form for
@@ -25,6 +25,8 @@ type Resource struct {
 	// Children are the custom resources that belong to this one, such as the teams of a server. [Tree] sets them.
 	Children []*Resource `json:"children,omitempty"`
 
+	// Warnings are the warnings in the status. The output shows them in the messages of the conditions.
+	Warnings warning.Stored `json:"-"`
 	// Object is the complete object as it was read from the cluster.
 	Object *unstructured.Unstructured `json:"-"`
 }
@@ -34,6 +36,7 @@ func New(o *unstructured.Unstructured) *Resource {
 	var decoded struct {
 		Status struct {
 			Conditions []metav1.Condition `json:"conditions"`
+			Warnings   []warning.Entry    `json:"warnings"`
 		} `json:"status"`
 	}
 	// The API server has already validated the types of these fields.
@@ -41,6 +44,7 @@ func New(o *unstructured.Unstructured) *Resource {
 	return &Resource{
 		Kind: o.GetKind(), Namespace: o.GetNamespace(), Name: o.GetName(),
 		Conditions: decoded.Status.Conditions, Pending: pending(o), Object: o,
+		Warnings: warning.InStatus(decoded.Status.Conditions, decoded.Status.Warnings),
 	}
 }
 
@@ -49,18 +53,6 @@ func (r *Resource) Key() string { return Key(r.Kind, r.Namespace, r.Name) }
 
 // Is reports whether the resource is of kind k.
 func (r *Resource) Is(k *Kind) bool { return r.Kind == k.Kind }
-
-// Warnings returns the warnings that are embedded in the messages of conditions, without duplicates.
-func Warnings(conditions []metav1.Condition) (texts []string) {
-	for _, c := range conditions {
-		for _, text := range conditiontext.Warnings(c.Message) {
-			if !slices.Contains(texts, text) {
-				texts = append(texts, text)
-			}
-		}
-	}
-	return texts
-}
 
 // Parent returns the key of the resource that r belongs to: the server of a team, or the team of an escalation rule,
 // dead man's switch or alert source. It returns "" for other kinds.

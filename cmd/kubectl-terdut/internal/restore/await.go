@@ -25,8 +25,10 @@ func (r Restorer) timeLeft() time.Duration {
 // waiter returns a status.Waiter that shows progress until the deadline. It hides the operator's warnings about the
 // restored copy, because they concern a generated spec that the user did not write.
 func (r Restorer) waiter() status.Waiter {
-	progress := func(text string) { r.Status.Progress("%s", withoutWarnings(text)) }
-	return status.Waiter{Client: r.Client, Interval: status.Interval, Timeout: r.timeLeft(), Progress: progress}
+	progress := func(text string) { r.Status.Progress("%s", text) }
+	return status.Waiter{
+		Client: r.Client, Interval: status.Interval, Timeout: r.timeLeft(), Progress: progress, HideWarnings: true,
+	}
 }
 
 // awaitReady waits until the restored copy is ready, in the same way as `kubectl terdut status --wait`.
@@ -92,12 +94,7 @@ func awaitedCondition(app *steward.Application, name string) string {
 	case condition == nil:
 		return app.Name + ": waiting for the operator"
 	case condition.Status != metav1.ConditionTrue:
-		return app.Name + ": " + withoutWarnings(condition.Message)
+		return app.Name + ": " + warning.Of(app).TrimFrom(condition.Message)
 	}
 	return ""
-}
-
-func withoutWarnings(message string) string {
-	before, _ := warning.Cut(message)
-	return before
 }

@@ -35,12 +35,14 @@ const restartReads = int((process.ConfigMapDelay + 3*time.Second) / Interval)
 // release.
 const recentChange = 5 * time.Minute
 
-// Waiter polls the cluster until resources reach a state. All fields are required.
+// Waiter polls the cluster until resources reach a state. All fields except HideWarnings are required.
 type Waiter struct {
 	Client            client.Client
 	Interval, Timeout time.Duration
 	// Progress is called after each poll that does not end the wait, with a description of what is still pending.
 	Progress func(string)
+	// HideWarnings omits the warnings of a resource from that description.
+	HideWarnings bool
 }
 
 // UntilReady waits until all selected resources are ready. It fails immediately if a resource needs user action because
@@ -63,7 +65,7 @@ func (w Waiter) UntilReady(ctx context.Context, s Selection) (*Report, error) {
 			return "", err
 		}
 		last = report
-		awaited, err := report.awaited()
+		awaited, err := report.awaited(w.HideWarnings)
 		readsLeft--
 		if awaited != "" || err != nil || !awaitsRestarts {
 			return awaited, err
@@ -170,7 +172,7 @@ func (w Waiter) poll(ctx context.Context, look PollFunc) (pending string, _ erro
 // It returns a permanent error if a resource is not ready and is paused or stalled. However, a stalled resource is
 // still waited for while the operator has yet to handle a spec change or a reconcile request, because either may
 // resolve the failure.
-func (r *Report) awaited() (string, error) {
+func (r *Report) awaited(hideWarnings bool) (string, error) {
 	all := resource.Flatten(r.Roots)
 	var first string
 	ready := 0
@@ -187,6 +189,8 @@ func (r *Report) awaited() (string, error) {
 			first = cmp.Or(first, o.Key()+": the operator has not handled the reconcile request yet")
 		case stalled != nil:
 			return "", PermanentErrorf("%s needs manual action (%s): %s", o.Key(), stalled.Reason, stalled.Message)
+		case hideWarnings:
+			first = cmp.Or(first, o.Key()+": "+o.Ready().Reason+": "+oneLine(o.Warnings.TrimFrom(o.Ready().Message)))
 		default:
 			first = cmp.Or(first, o.Key()+": "+describeReady(o))
 		}

@@ -145,7 +145,7 @@ func KeysStatus(app *v1alpha1.Application, snap *live.Snapshot, facts *KeyFacts)
 	}
 	// Repeat a failure during its retry, so that the alert does not resolve.
 	if reported := keysCondition(app); reported.Reason == v1alpha1.ReasonBackupFailed {
-		return "", status.Waiting("", reported.Reason, "%s", reported.Message)
+		return "", status.Repeat(app, &reported)
 	}
 	return "", spec.Progressing("%s", spec.KeyBackupJob(app))
 }

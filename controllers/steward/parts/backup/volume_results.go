@@ -22,7 +22,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
 // VolumeSummary returns the Application's status.volume, which describes the volume backups that can be restored. If
@@ -165,9 +164,7 @@ func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	}
 	if !missedBackup(app, snap) && live.JobCondition(snap.Volume.Backup, batchv1.JobFailed) == nil {
 		if reported := reportedFailure(app); reported != nil {
-			// Remove the warnings from the old message, because the current warnings are appended to it later.
-			message, _ := warning.Cut(reported.Message)
-			return status.Waiting("", reported.Reason, "%s", message)
+			return status.Repeat(app, reported)
 		}
 		return nil
 	}
@@ -198,7 +195,7 @@ func stuckRun(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if stuck == nil {
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the backup cannot start: %s", stuck.Message)
+	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the backup cannot start: %s", stuck.Message).Quotes(stuck)
 }
 
 // getsNoPod reports whether a Job has existed long enough to have created a pod, but has none. A Job whose only pods

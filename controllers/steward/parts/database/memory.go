@@ -1,14 +1,11 @@
 package database
 
 import (
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
@@ -24,9 +21,9 @@ func memoryKillWarning(members []corev1.Pod, now time.Time) (kill warning.Warnin
 	for i := range members {
 		if killed := cnpg.KilledForMemory(&members[i]); !killed.IsZero() && killed.After(last) {
 			last = killed
-			kill = warning.Data(
-				"%s in pod %s at %s. Raise spec.database.size, or use smaller rows and queries",
-				phrase.DatabaseOutOfMemory, members[i].Name, killed.UTC().Format(time.RFC3339))
+			kill = warning.Data("PostgreSQL was killed for lack of memory in pod %s at %s. Raise spec.database.size, or "+
+				"use smaller rows and queries",
+				members[i].Name, killed.UTC().Format(time.RFC3339)).WithCode(warning.DatabaseOutOfMemory)
 		}
 	}
 	return kill
@@ -35,6 +32,5 @@ func memoryKillWarning(members []corev1.Pod, now time.Time) (kill warning.Warnin
 // reportsMemoryKill reports whether the DatabaseReady condition warns of an out-of-memory kill. In that case the
 // database pods must be read even though the database is healthy, to find out whether the warning still applies.
 func reportsMemoryKill(app *v1alpha1.Application) bool {
-	condition := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionDatabaseReady)
-	return condition != nil && strings.Contains(condition.Message, phrase.DatabaseOutOfMemory)
+	return warning.Of(app).Has(v1alpha1.ConditionDatabaseReady, warning.DatabaseOutOfMemory)
 }

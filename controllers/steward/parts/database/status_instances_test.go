@@ -113,7 +113,7 @@ func TestKillForMemoryOutlastsTheRestart(t *testing.T) {
 	)
 	f := served(t)
 	f.App.Status.ObservedGeneration = f.App.Generation
-	// reconcile updates the message of the DatabaseReady condition, including its warnings, and returns it.
+	// reconcile stores the warning codes of the DatabaseReady condition, and returns its message with the warnings.
 	reconcile := func(api *instances) string {
 		rep := &report.Report{}
 		message, err := database.InstancesStatus(t.Context(), &live.Reader{API: api}, f.App, f.Snap, rep, api.cluster, "")
@@ -121,7 +121,11 @@ func TestKillForMemoryOutlastsTheRestart(t *testing.T) {
 			message = err.Error()
 		}
 		message = warning.Append(message, rep.Warnings[v1alpha1.ConditionDatabaseReady]...)
-		f.App.Status.Conditions[0].Message = message
+		f.App.Status.Warnings = []warning.Entry{}
+		for _, w := range rep.Warnings[v1alpha1.ConditionDatabaseReady] {
+			entry := warning.Entry{Condition: v1alpha1.ConditionDatabaseReady, Code: w.Code}
+			f.App.Status.Warnings = append(f.App.Status.Warnings, entry)
+		}
 		return message
 	}
 

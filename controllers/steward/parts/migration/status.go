@@ -53,7 +53,7 @@ func Status(
 			return "", err
 		}
 		problem := status.Waiting("", attempt.Stuck.Reason, "the migration cannot start: %s. %s",
-			attempt.Stuck.Message, advice)
+			attempt.Stuck.Message, advice).Quotes(attempt.Stuck)
 		return "", status.RetryAfter(problem, status.PollInterval)
 	}
 	why, err := whyFailed(ctx, reader, app, snap)

@@ -19,6 +19,7 @@ import (
 // alertSourceStatus contains the fields that this package reads from the status of a TerdutAlertSource.
 type alertSourceStatus struct {
 	Conditions []metav1.Condition `json:"conditions"`
+	Warnings   []warning.Entry    `json:"warnings"`
 }
 
 // Status returns the message for the MonitoringReady condition. It returns "" if the Application has no built-in
@@ -59,7 +60,10 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 	}
 	cannotPage := meta.FindStatusCondition(source.Status.Conditions, v1alpha1.ConditionCannotPage)
 	if cannotPage != nil && (cannotPage.Status == metav1.ConditionTrue || cannotPage.Reason == v1alpha1.ReasonOperatorKeyRejected) {
-		return "", status.Waiting("", cannotPage.Reason, "%s", cannotPage.Message)
+		problem := status.Waiting("", cannotPage.Reason, "%s", cannotPage.Message)
+		warnings := warning.InStatus(source.Status.Conditions, source.Status.Warnings)
+		problem.Starting = warnings.Has(cannotPage.Type, warning.NormalAtFirst)
+		return "", problem
 	}
 	message := fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must be configured to select "+
 		"AlertmanagerConfig %s",

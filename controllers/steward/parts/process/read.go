@@ -177,7 +177,7 @@ func judgeRun(cronJob *batchv1.CronJob, pods []corev1.Pod, now time.Time) live.R
 	if i < 0 {
 		if problem := live.WhyNotStarted(pods, now); problem != nil {
 			run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted, "the run of CronJob %s cannot start: %s",
-				cronJob.Name, problem.Message)
+				cronJob.Name, problem.Message).Quotes(problem)
 		}
 		return run
 	}

@@ -75,8 +75,8 @@ func formerRouteNote(app *v1alpha1.Application, snap *live.Snapshot, d *Decision
 
 func httpRouteCondition(app *v1alpha1.Application, snap *live.Snapshot, proxy route.Proxy) (string, *status.Error) {
 	existing, _ := snap.Owned(kinds.HTTPRoute.Named(app.Name)).(*unstructured.Unstructured)
-	if problem := route.NotAccepted(cmp.Or(existing, &unstructured.Unstructured{})); problem != "" {
-		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted, "%s: %s", proxy, problem)
+	if problem := route.NotAccepted(cmp.Or(existing, &unstructured.Unstructured{})); problem != nil {
+		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted, "%s: %s", proxy, problem.Message).Quotes(problem)
 	}
 	return fmt.Sprintf("%s has accepted the route for %s", proxy, hostnames(app)), nil
 }

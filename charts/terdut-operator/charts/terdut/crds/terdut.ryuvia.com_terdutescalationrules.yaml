@@ -515,6 +515,35 @@ spec:
                 maxItems: 2
                 type: array
                 x-kubernetes-list-type: atomic
+              warnings:
+                description: warnings lists the warnings of all conditions.
+                items:
+                  description: Warning is a remark about one condition. The message
+                    of that condition repeats it.
+                  properties:
+                    code:
+                      description: |-
+                        code identifies the cause for programs, such as DatabaseOutOfMemory. Most warnings have no code. NormalAtFirst
+                        means that the condition reports a wait that is only a problem if it lasts.
+                      maxLength: 63
+                      type: string
+                    condition:
+                      description: condition is the type of the condition that the
+                        warning belongs to.
+                      maxLength: 316
+                      type: string
+                    message:
+                      description: message describes the warning. Its wording can
+                        change between operator versions.
+                      maxLength: 32768
+                      type: string
+                  required:
+                  - condition
+                  - message
+                  type: object
+                maxItems: 512
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec
