@@ -66,6 +66,7 @@ linters:
             - $gostd
             - k8s.io/api
             - k8s.io/apimachinery
+            - git.ryuvia.com/niklas/terdut-operator/api/shared
             - git.ryuvia.com/niklas/terdut-operator/api/spelling
         terdutapi:
           files: ["**/terdutapi/**", "**/openapi/wire/**", "!**/terdutapi/examples/**", "!$test"]
@@ -76,7 +77,7 @@ linters:
             - git.ryuvia.com/niklas/terdut-operator/openapi/wire
             - git.ryuvia.com/niklas/terdut-operator/internal/jsonlimit
         internal:
-          files: ["**/controllers/internal/**"]
+          files: ["**/controllers/internal/**", "**/controllers/terdut/remote/*", "!**/controllers/terdut/remote/*_test.go"]
           list-mode: lax
           deny:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/api, desc: internal packages know no kind}
