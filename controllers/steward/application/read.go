@@ -58,12 +58,12 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 	if err != nil {
 		return nil, nil, err
 	}
-	if err = rollout.ReadEarlier(ctx, reader, app, snap); err != nil {
+	if err = rollout.ReadHeld(ctx, reader, app, snap); err != nil {
 		return nil, nil, err
 	}
 	choice := rollout.Choose(app, snap)
 	facts.choice = choice
-	if err = rollout.ReadEarlierHashes(ctx, reader, app, snap, choice); err != nil {
+	if err = rollout.ReadHeldHashes(ctx, reader, app, snap, choice); err != nil {
 		return nil, nil, err
 	}
 	if err = process.ReadLastPods(ctx, reader, app, snap, choice); err != nil {

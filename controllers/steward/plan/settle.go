@@ -67,7 +67,7 @@ func settle(
 // entries of objects whose content is unknown, and of Secrets that this operator or a data service's operator will
 // create.
 func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *application.Facts, unknown func(kinds.Ref) bool) {
-	uses := append(spec.CacheUses(app), rollout.EarlierUses(app, end)...)
+	uses := append(spec.CacheUses(app), rollout.HeldUses(app, end)...)
 	for _, p := range spec.Processes(app) {
 		uses = append(uses, p.Uses()...)
 	}

@@ -50,7 +50,7 @@ func TestWhatMakesANewRevision(t *testing.T) {
 	}
 }
 
-func TestEarlierRevisionRunsWhileASecretIsMissing(t *testing.T) {
+func TestHeldRevisionRunsWhileASecretIsMissing(t *testing.T) {
 	for name, lose := range map[string]func(*cluster){
 		"nothing":        func(*cluster) {},
 		"the Deployment": func(f *cluster) { f.Snap.Workload.Deployment = nil },

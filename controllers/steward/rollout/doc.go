@@ -2,7 +2,7 @@
 // that the current spec describes. The processes are held at an earlier revision instead while the wanted revision
 // waits for its migration, cannot start, or is rolled back.
 //
-// Start with [Choose], which returns a [Choice] that the other packages use for rendering. earlier.go reconstructs the
+// Start with [Choose], which returns a [Choice] that the other packages use for rendering. held.go reconstructs the
 // processes of an earlier revision, migration.go decides whether a migration still blocks the rollout, rollback.go
 // validates rollbacks, and progress.go tracks rollouts and their timeouts.
 //

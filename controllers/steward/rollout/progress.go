@@ -168,7 +168,7 @@ func isAlone(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool
 
 // RanAlone reports whether a process is held at an earlier revision in which it was limited to a single pod.
 func (choice *Choice) RanAlone(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
-	return p.Earlier != nil && choice.Run != choice.Wanted &&
+	return p.Held != nil && choice.Run != choice.Wanted &&
 		slices.Contains(choice.recordOf(app, snap, choice.Run).Alone, p.Name)
 }
 

@@ -16,16 +16,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// ReadEarlier adds an earlier revision to the snapshot if it may have to run instead of the revision in the spec. It
+// ReadHeld adds an earlier revision to the snapshot if it may have to run instead of the revision in the spec. It
 // reads the ControllerRevision, the Deployments and CronJobs listed in it, and the Secrets and ConfigMaps that their
 // pods use.
-func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+func ReadHeld(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	choice := Choose(app, snap)
 	// The status will suggest a rollback, and the suggestion depends on which database the last serving revision used.
 	if choice.advisesRollback(app, snap) {
 		return readContent(ctx, reader, app, snap, snap.Revisions.History.LastServed().Number)
 	}
-	number, isHeld := choice.earlierRevision(app, snap)
+	number, isHeld := choice.heldRevision(app, snap)
 	if !isHeld {
 		return nil
 	}
@@ -47,15 +47,15 @@ func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 			}
 		}
 	}
-	return reader.ReadValues(ctx, app, snap, EarlierUses(app, snap))
+	return reader.ReadValues(ctx, app, snap, HeldUses(app, snap))
 }
 
-// ReadEarlierHashes hashes the Secret and ConfigMap values that are read by each Deployment that runs an earlier
+// ReadHeldHashes hashes the Secret and ConfigMap values that are read by each Deployment that runs an earlier
 // revision. It stores the hashes in the snapshot.
-func ReadEarlierHashes(
+func ReadHeldHashes(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
 ) error {
-	for ref, uses := range choice.earlierHashes(app, snap) {
+	for ref, uses := range choice.heldHashes(app, snap) {
 		sum, err := reader.HashValues(ctx, app, snap, uses, ref.Name)
 		if err != nil {
 			return err
@@ -66,8 +66,8 @@ func ReadEarlierHashes(
 			return err
 		}
 		existing := snap.PodsOf(app, ref)
-		existing.EarlierHash = sum
-		existing.EarlierSecretsHash = secretsSum
+		existing.HeldHash = sum
+		existing.HeldSecretsHash = secretsSum
 		snap.SetPods(app, ref, existing)
 	}
 	return nil

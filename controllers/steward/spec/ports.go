@@ -21,8 +21,8 @@ const AnnotationServicePort = v1alpha1.Domain + "/service-port."
 // PortsOf returns the ports that a process and its sidecars serve. If the process still runs an earlier revision that
 // declares ports, it returns those ports instead of the ports in the spec.
 func PortsOf(p Process) (ports []v1alpha1.Port) {
-	if p.Earlier != nil {
-		template := p.Earlier.Template()
+	if p.Held != nil {
+		template := p.Held.Template()
 		for _, port := range template.Spec.Containers[0].Ports {
 			name := ptr.Deref(port.Name, "")
 			// A port without the annotation has no servicePort.

@@ -38,11 +38,11 @@ func TestSidecarsHaveTheirOwnFiles(t *testing.T) {
 	g.Expect(spec.FilesSize(app)).To(Equal(8))
 }
 
-func TestEarlierRevisionDecidesPortsAndSidecars(t *testing.T) {
+func TestHeldRevisionDecidesPortsAndSidecars(t *testing.T) {
 	g := NewWithT(t)
 	p := spec.WorkloadOf(shop(t, "workload: {ports: [{name: new, containerPort: 81}], sidecars: [{name: new}]}"))
 	g.Expect(p.SidecarNames()).To(Equal([]string{"new"}))
-	p.Earlier = objects.Parse[spec.EarlierProcess](t, `
+	p.Held = objects.Parse[spec.HeldProcess](t, `
 deployment:
   template:
     metadata: {annotations: {platform.steward.sh/app-protocol.old: h2c}}

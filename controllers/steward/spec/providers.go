@@ -67,8 +67,8 @@ func MigrationSecrets(app *v1alpha1.Application) sets.Set[string] {
 // revision, the result describes that revision.
 func (p Process) Secrets() sets.Set[string] {
 	var uses []Use
-	if p.Earlier != nil {
-		uses = p.Earlier.Uses
+	if p.Held != nil {
+		uses = p.Held.Uses
 	} else {
 		uses = p.Uses()
 	}

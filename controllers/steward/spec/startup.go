@@ -24,9 +24,9 @@ const (
 // the containers whose health check sets startupSeconds. If the process still runs an earlier revision, it returns the
 // time of that revision.
 func (p Process) StartupSeconds() (seconds int64) {
-	if p.Earlier != nil {
+	if p.Held != nil {
 		// The annotation is absent if no container sets startupSeconds.
-		stored, _ := strconv.ParseUint(p.Earlier.Template().Annotations[AnnotationStartupSeconds], 10, 30)
+		stored, _ := strconv.ParseUint(p.Held.Template().Annotations[AnnotationStartupSeconds], 10, 30)
 		return int64(stored)
 	}
 	for _, container := range p.Containers() {

@@ -143,8 +143,8 @@ func PathOf(p spec.Process) string {
 	switch {
 	case p.IsWorkload():
 		return spec.RoutePath(p.Application)
-	case p.Workload == nil && p.Earlier != nil:
-		return p.Earlier.Path
+	case p.Workload == nil && p.Held != nil:
+		return p.Held.Path
 	}
 	return p.Path
 }
@@ -157,11 +157,11 @@ func wantedPaths(snap *live.Snapshot, running []spec.Process) (paths []route.Pat
 	for _, p := range running {
 		prefix := PathOf(p)
 		ports := spec.PortsOf(p)
-		isHeld := func(other spec.Process) bool { return other.Earlier != nil && PathOf(other) == prefix }
+		isHeld := func(other spec.Process) bool { return other.Held != nil && PathOf(other) == prefix }
 		if prefix == "" || len(ports) == 0 || hasPrefix(paths, prefix) {
 			continue
 		}
-		if p.Earlier == nil && slices.ContainsFunc(running, isHeld) {
+		if p.Held == nil && slices.ContainsFunc(running, isHeld) {
 			continue
 		}
 		paths = append(paths, route.Path{Prefix: prefix, Service: p.Name, Port: RoutePort(snap, p.Name, ports).ContainerPort})

@@ -319,7 +319,7 @@
   package: histories
   foundBy: ReplayKubectl/^2$
   what: While an earlier revision runs, what kubectl has changed in its pods is not corrected.
-  file: controllers/steward/rollout/earlier.go
+  file: controllers/steward/rollout/held.go
   old: 'choice.correct(app, snap, existing, recorded)'
   new: ''
 - name: failed-migration-forgotten

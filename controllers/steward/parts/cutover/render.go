@@ -62,8 +62,8 @@ func nextMove(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Ch
 // It returns "" if there is none or it is unknown.
 func chosenDatabase(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) string {
 	switch workload := choice.RunningProcesses(app, snap)[0]; {
-	case workload.Earlier != nil:
-		return spec.RecordedDatabaseSecret(&workload.Earlier.Process)
+	case workload.Held != nil:
+		return spec.RecordedDatabaseSecret(&workload.Held.Process)
 	case choice.Held != nil:
 		return ""
 	default:
@@ -89,7 +89,7 @@ func Hold(
 			c.SkipApply = cmp.Or(c.SkipApply, c.NotReady, status.Waiting("", v1alpha1.ReasonProgressing,
 				"%s stays stopped until revision %d can start, because the spec no longer refers to the previous "+
 					"database (Secret %s)",
-				p.Ref, choice.Wanted.Number, spec.RecordedDatabaseSecret(&p.Earlier.Process)))
+				p.Ref, choice.Wanted.Number, spec.RecordedDatabaseSecret(&p.Held.Process)))
 		}
 		if m.due && m.to == facts.move.to && facts.awaitsBackups() {
 			c.SkipApply = cmp.Or(c.SkipApply, noBackups(app, facts.unprotected))
@@ -110,7 +110,7 @@ func Hold(
 // database the spec no longer uses. Only a rollback may start pods on that database. A process whose Deployment or
 // CronJob was deleted counts as stopped, because it may have been stopped before the deletion.
 func StaysStopped(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
-	if p.Earlier == nil || choice.IsRolledBack() {
+	if p.Held == nil || choice.IsRolledBack() {
 		return false
 	}
 	existing := snap.PodsOf(app, p.Ref)
@@ -122,7 +122,7 @@ func StaysStopped(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	if p.Workload == nil {
 		inSpec = spec.WorkloadOf(app)
 	}
-	return inSpec.HasLeftDatabase(spec.RecordedDatabaseSecret(&p.Earlier.Process))
+	return inSpec.HasLeftDatabase(spec.RecordedDatabaseSecret(&p.Held.Process))
 }
 
 // obstacle returns the reason why the processes cannot be updated to the new database yet. It returns nil if they can.

@@ -146,8 +146,8 @@ func isBelow(prefix, request string) bool {
 // readinessProbes returns the readiness probes of a process's containers, taken from the revision that currently runs.
 // The result may contain nil entries.
 func readinessProbes(p spec.Process) (probes []*corev1ac.ProbeApplyConfiguration) {
-	if p.Earlier != nil {
-		pod := p.Earlier.Template().Spec
+	if p.Held != nil {
+		pod := p.Held.Template().Spec
 		containers := slices.Concat(pod.Containers, pod.InitContainers)
 		for i := range containers {
 			probes = append(probes, containers[i].ReadinessProbe)

@@ -73,10 +73,10 @@ func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 	if p.Workload != nil {
 		size = SizeInSpec(app, snap, p)
 	} else {
-		size.Replicas = ptr.Deref(p.Earlier.Deployment.Replicas, 1)
+		size.Replicas = ptr.Deref(p.Held.Deployment.Replicas, 1)
 	}
-	if p.Earlier != nil {
-		kept := ptr.Deref(p.Earlier.Deployment.Strategy, appsv1ac.DeploymentStrategyApplyConfiguration{})
+	if p.Held != nil {
+		kept := ptr.Deref(p.Held.Deployment.Strategy, appsv1ac.DeploymentStrategyApplyConfiguration{})
 		size.Recreate = ptr.Deref(kept.Type, "") == appsv1.RecreateDeploymentStrategyType
 	}
 	isSingle := size.Recreate && size.Replicas <= 1 && p.Scaling == nil

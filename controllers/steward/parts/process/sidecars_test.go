@@ -40,7 +40,7 @@ func TestSourcesOfSidecarsAreUses(t *testing.T) {
 		f.Applied()
 		f.Expect(spec.SourcesOfPod(&f.Snap.Workload.Deployment.Spec.Template.Spec)).
 			To(ContainElement(kinds.Secret.Named("more")), fields)
-		f.Expect(rollout.EarlierUses(f.App, f.Snap)).To(ContainElement(HaveField("Ref", kinds.Secret.Named("more"))), fields)
+		f.Expect(rollout.HeldUses(f.App, f.Snap)).To(ContainElement(HaveField("Ref", kinds.Secret.Named("more"))), fields)
 		delete(f.Snap.Keys, kinds.Secret.Named("more"))
 		f.Expect(f.Child(stewardtest.Workload).SkipApply).
 			To(HaveField("Message", HavePrefix(want+`: Secret "more" does not exist`)))

@@ -10,10 +10,10 @@ import (
 // hands the files of a volume to the fsGroup of each new pod, so a backup with the group from the spec could lock the
 // running pods out.
 func KeepRunningGroup(running []spec.Process, children []child.Child) {
-	if len(running) == 0 || running[0].Earlier == nil {
+	if len(running) == 0 || running[0].Held == nil {
 		return
 	}
-	workload := running[0].Earlier.Template()
+	workload := running[0].Held.Template()
 	security := workload.Spec.SecurityContext
 	if workload.Labels[v1alpha1.LabelVolume] == "" || security == nil || security.FSGroup == nil {
 		return

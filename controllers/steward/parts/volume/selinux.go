@@ -73,7 +73,7 @@ func detectRestart(existing *appsv1.Deployment, template *child.PodTemplate, p s
 	hash := lastHash
 	// Keep the previous hash if the template was read back from the live Deployment. Such a template serializes
 	// differently, although it describes the same pods.
-	if p.Earlier == nil || !p.Earlier.IsLive {
+	if p.Held == nil || !p.Held.IsLive {
 		// Marshaling an apply configuration cannot fail.
 		content, _ := json.Marshal(template)
 		hash = spec.Digest(content)

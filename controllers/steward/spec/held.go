@@ -7,9 +7,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
-// EarlierProcess is a Deployment or CronJob as it is defined in an earlier revision of the Application. The operator
+// HeldProcess is a Deployment or CronJob as it is defined in an earlier revision of the Application. The operator
 // keeps running this definition while the revision in the spec is waiting to start or has been rolled back.
-type EarlierProcess struct {
+type HeldProcess struct {
 	revision.Process
 	// Uses lists the Secret and ConfigMap values that the pods of the process read, and their mounted claims.
 	Uses []Use
@@ -19,7 +19,7 @@ type EarlierProcess struct {
 }
 
 // Ref returns a reference to the Deployment or CronJob of the process.
-func (e *EarlierProcess) Ref() kinds.Ref { return RefOf(&e.Process) }
+func (e *HeldProcess) Ref() kinds.Ref { return RefOf(&e.Process) }
 
 // RefOf returns a reference to the Deployment or CronJob of a process that is stored in a revision.
 func RefOf(p *revision.Process) kinds.Ref {
@@ -31,7 +31,7 @@ func RefOf(p *revision.Process) kinds.Ref {
 
 // HashedUses returns the Secret and ConfigMap values that are covered by the hash in the pod template. A change to one
 // of these values restarts the pods.
-func (e *EarlierProcess) HashedUses() (uses []Use) {
+func (e *HeldProcess) HashedUses() (uses []Use) {
 	for _, value := range e.Hashed {
 		use := Use{Ref: kinds.Secret.Named(value.Name), Key: value.Key}
 		if value.Kind == kinds.ConfigMap.Kind {

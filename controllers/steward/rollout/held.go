@@ -30,19 +30,19 @@ import (
 const AnnotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
 
 // RunningProcesses returns the processes for which a Deployment or CronJob is rendered, starting with the workload.
-// While an earlier revision runs, the result includes the processes of that revision, with [spec.Process.Earlier] set,
+// While an earlier revision runs, the result includes the processes of that revision, with [spec.Process.Held] set,
 // even if the spec no longer defines them.
 func (choice *Choice) RunningProcesses(app *v1alpha1.Application, snap *live.Snapshot) (all []spec.Process) {
-	earlier := choice.earlierProcesses(app, snap)
-	others := slices.Clone(earlier.all)
+	held := choice.heldProcesses(app, snap)
+	others := slices.Clone(held.all)
 	for _, p := range spec.Processes(app) {
-		if i := slices.IndexFunc(others, func(e *spec.EarlierProcess) bool { return e.Ref() == p.Ref }); i >= 0 {
-			p.Earlier = others[i]
+		if i := slices.IndexFunc(others, func(e *spec.HeldProcess) bool { return e.Ref() == p.Ref }); i >= 0 {
+			p.Held = others[i]
 			others = slices.Delete(others, i, i+1)
 		}
 		// A process that is in the spec but not in the earlier revision normally stays in the list, where it waits for
 		// its revision to start. During a rollback it is left out.
-		onlyInSpec := p.Earlier == nil && !p.IsWorkload() && (earlier.isRecorded || snap.PodsOf(app, p.Ref).Object() == nil)
+		onlyInSpec := p.Held == nil && !p.IsWorkload() && (held.isRecorded || snap.PodsOf(app, p.Ref).Object() == nil)
 		rolledBack := choice.RollbackTo != 0 && onlyInSpec
 		if p.Kind != kinds.Job && !rolledBack {
 			all = append(all, p)
@@ -50,15 +50,15 @@ func (choice *Choice) RunningProcesses(app *v1alpha1.Application, snap *live.Sna
 	}
 	for _, e := range others {
 		label := spec.ProcessLabel(app, e.Name)
-		all = append(all, spec.Process{Ref: e.Ref(), Application: app, Label: label, Earlier: e})
+		all = append(all, spec.Process{Ref: e.Ref(), Application: app, Label: label, Held: e})
 	}
 	return all
 }
 
-// earlierRevision reports whether an earlier revision may have to run instead of the revision in the spec. It also
+// heldRevision reports whether an earlier revision may have to run instead of the revision in the spec. It also
 // returns the number of the ControllerRevision that must be read for it, or 0 if none is needed. The final decision
 // depends on the content of that ControllerRevision, and on the Secret and ConfigMap values that its pods read.
-func (choice *Choice) earlierRevision(app *v1alpha1.Application, snap *live.Snapshot) (number int64, mayRun bool) {
+func (choice *Choice) heldRevision(app *v1alpha1.Application, snap *live.Snapshot) (number int64, mayRun bool) {
 	switch {
 	case choice.RollbackTo != 0:
 		return choice.RollbackTo, true
@@ -73,9 +73,9 @@ func (choice *Choice) earlierRevision(app *v1alpha1.Application, snap *live.Snap
 	return 0, false
 }
 
-// EarlierUses returns the Secret and ConfigMap values that are read by the existing Deployments and CronJobs, and by
+// HeldUses returns the Secret and ConfigMap values that are read by the existing Deployments and CronJobs, and by
 // the processes of the ControllerRevisions that have been loaded into [live.Revisions].
-func EarlierUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Use) {
+func HeldUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Use) {
 	for _, ref := range snap.ExistingProcesses(app) {
 		uses = append(uses, liveUses(app, snap, ref)...)
 	}
@@ -91,46 +91,46 @@ func EarlierUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Us
 	return uses
 }
 
-// earlierHashes returns, for each Deployment that runs an earlier revision, the Secret and ConfigMap values from which
-// [live.Pods.EarlierHash] is computed.
-func (choice *Choice) earlierHashes(app *v1alpha1.Application, snap *live.Snapshot) map[kinds.Ref][]spec.Use {
+// heldHashes returns, for each Deployment that runs an earlier revision, the Secret and ConfigMap values from which
+// [live.Pods.HeldHash] is computed.
+func (choice *Choice) heldHashes(app *v1alpha1.Application, snap *live.Snapshot) map[kinds.Ref][]spec.Use {
 	hashes := map[kinds.Ref][]spec.Use{}
 	for _, p := range choice.RunningProcesses(app, snap) {
-		if p.Earlier != nil && p.Kind == kinds.Deployment {
-			hashes[p.Ref] = p.Earlier.HashedUses()
+		if p.Held != nil && p.Kind == kinds.Deployment {
+			hashes[p.Ref] = p.Held.HashedUses()
 		}
 	}
 	return hashes
 }
 
-// earlierProcesses contains the processes of the earlier revision that runs while the revision in the spec is waiting
+// heldProcesses contains the processes of the earlier revision that runs while the revision in the spec is waiting
 // or rolled back.
-type earlierProcesses struct {
-	all []*spec.EarlierProcess
+type heldProcesses struct {
+	all []*spec.HeldProcess
 	// isRecorded is true if the list of processes came from the ControllerRevision, and false if it was derived from
 	// the existing Deployments and CronJobs.
 	isRecorded bool
 }
 
-// earlierProcesses returns the processes of the earlier revision that runs instead of the spec, and caches them in the
+// heldProcesses returns the processes of the earlier revision that runs instead of the spec, and caches them in the
 // Choice. The result is empty if the processes are rendered from the spec.
-func (choice *Choice) earlierProcesses(app *v1alpha1.Application, snap *live.Snapshot) *earlierProcesses {
+func (choice *Choice) heldProcesses(app *v1alpha1.Application, snap *live.Snapshot) *heldProcesses {
 	if choice.Held == nil {
-		return &earlierProcesses{}
+		return &heldProcesses{}
 	}
-	if choice.earlier != nil {
-		return choice.earlier
+	if choice.heldCache != nil {
+		return choice.heldCache
 	}
 	content := choice.contentOf(app, snap, choice.Run)
 	if content == nil {
-		choice.earlier = &earlierProcesses{all: choice.existingProcesses(app, snap)}
-		return choice.earlier
+		choice.heldCache = &heldProcesses{all: choice.existingProcesses(app, snap)}
+		return choice.heldCache
 	}
-	choice.earlier = &earlierProcesses{isRecorded: true}
+	choice.heldCache = &heldProcesses{isRecorded: true}
 	for i := range content.Processes {
-		choice.earlier.all = append(choice.earlier.all, choice.recordedProcess(app, snap, &content.Processes[i]))
+		choice.heldCache.all = append(choice.heldCache.all, choice.recordedProcess(app, snap, &content.Processes[i]))
 	}
-	return choice.earlier
+	return choice.heldCache
 }
 
 // recordedProcess returns the definition to use for a process p of a stored revision. If the live Deployment or CronJob
@@ -138,7 +138,7 @@ func (choice *Choice) earlierProcesses(app *v1alpha1.Application, snap *live.Sna
 // Otherwise it comes from the ControllerRevision.
 func (choice *Choice) recordedProcess(
 	app *v1alpha1.Application, snap *live.Snapshot, p *revision.Process,
-) *spec.EarlierProcess {
+) *spec.HeldProcess {
 	recorded := fromRecord(app, snap, p)
 	existing := fromLiveObject(app, snap, recorded.Ref())
 	if existing == nil || !choice.HasRevision(app, snap, recorded.Ref(), choice.Run) {
@@ -152,7 +152,7 @@ func (choice *Choice) recordedProcess(
 // existingProcesses reconstructs the processes from the existing Deployments and CronJobs. It also reverts manual edits
 // if the ControllerRevision of the applied revision is available, and the database and volume that this revision used
 // still exist.
-func (choice *Choice) existingProcesses(app *v1alpha1.Application, snap *live.Snapshot) []*spec.EarlierProcess {
+func (choice *Choice) existingProcesses(app *v1alpha1.Application, snap *live.Snapshot) []*spec.HeldProcess {
 	all := FromLiveObjects(app, snap)
 	content := snap.Revisions.Applied
 	record := snap.Revisions.History.Find(choice.Run.Number)
@@ -180,9 +180,9 @@ func (choice *Choice) contentOf(app *v1alpha1.Application, snap *live.Snapshot, 
 	return snap.Revisions.Content
 }
 
-// hasEarlierWorkload reports whether there is a previous workload that could keep running. Either its Deployment
+// hasHeldWorkload reports whether there is a previous workload that could keep running. Either its Deployment
 // exists, or the Deployment can be recreated from its ControllerRevision.
-func (choice *Choice) hasEarlierWorkload(app *v1alpha1.Application, snap *live.Snapshot) bool {
+func (choice *Choice) hasHeldWorkload(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return snap.Workload.Deployment != nil || choice.contentOf(app, snap, choice.Applied) != nil
 }
 
@@ -211,7 +211,7 @@ func wasUndone(deployment *appsv1.Deployment) bool {
 // the process is rendered entirely from the spec or from a ControllerRevision, and not reconstructed from the live
 // Deployment.
 func RevertsUndo(existing live.Pods, p spec.Process) bool {
-	if existing.Deployment == nil || (p.Earlier != nil && p.Earlier.IsLive) {
+	if existing.Deployment == nil || (p.Held != nil && p.Held.IsLive) {
 		return false
 	}
 	return wasUndone(existing.Deployment)
@@ -219,7 +219,7 @@ func RevertsUndo(existing live.Pods, p spec.Process) bool {
 
 // FromLiveObjects reconstructs the processes from the existing Deployments and CronJobs, as the operator last applied
 // them.
-func FromLiveObjects(app *v1alpha1.Application, snap *live.Snapshot) (all []*spec.EarlierProcess) {
+func FromLiveObjects(app *v1alpha1.Application, snap *live.Snapshot) (all []*spec.HeldProcess) {
 	for _, ref := range snap.ExistingProcesses(app) {
 		if e := fromLiveObject(app, snap, ref); e != nil {
 			all = append(all, e)
@@ -230,8 +230,8 @@ func FromLiveObjects(app *v1alpha1.Application, snap *live.Snapshot) (all []*spe
 
 // fromLiveObject reconstructs a process from the fields that the operator owns in its Deployment or CronJob. It returns
 // nil if the object does not exist, or if its managedFields no longer show which fields the operator applied.
-func fromLiveObject(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *spec.EarlierProcess {
-	e := &spec.EarlierProcess{Process: revision.Process{Name: ref.Name}, Uses: liveUses(app, snap, ref), IsLive: true}
+func fromLiveObject(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *spec.HeldProcess {
+	e := &spec.HeldProcess{Process: revision.Process{Name: ref.Name}, Uses: liveUses(app, snap, ref), IsLive: true}
 	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
 		if ours := apply.AppliedSpec(existing.Deployment); ours != nil {
@@ -253,8 +253,8 @@ func fromLiveObject(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Re
 // fromRecord returns a copy of a process that is stored in a ControllerRevision. Every process loads the Secret that is
 // named after the Application through envFrom. Whether that reference is optional is recomputed from the Secret's
 // current content, as it is for any pods of the revision that are still running.
-func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Process) *spec.EarlierProcess {
-	e := &spec.EarlierProcess{Process: *apply.As[revision.Process](p)}
+func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Process) *spec.HeldProcess {
+	e := &spec.HeldProcess{Process: *apply.As[revision.Process](p)}
 	template := e.Template()
 	for _, source := range template.Spec.Containers[0].EnvFrom {
 		if secret := source.SecretRef; secret != nil && ptr.Deref(secret.Name, "") == app.Name {
@@ -272,7 +272,7 @@ func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Proc
 // HashedLiveUses returns the Secret and ConfigMap values that the pod template of an existing Deployment reads, in the
 // form from which its hash is computed.
 func HashedLiveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []spec.Use {
-	e := &spec.EarlierProcess{Uses: liveUses(app, snap, ref)}
+	e := &spec.HeldProcess{Uses: liveUses(app, snap, ref)}
 	e.Hashed = spec.ValuesOf(e.Uses)
 	return e.HashedUses()
 }
