@@ -11,14 +11,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// TmpVolumePrefix is the name prefix of the volumes that [SetReadOnlyRoot] adds.
-const TmpVolumePrefix = "tmp-"
-
 const tmpPath = "/tmp"
 
 // TmpVolume returns the name of the volume that is mounted at /tmp in a container. It uses a hash of the container's
 // name, because the name itself could make the volume name too long.
-func TmpVolume(container string) string { return TmpVolumePrefix + spec.Digest([]byte(container)) }
+func TmpVolume(container string) string { return "tmp-" + spec.Digest([]byte(container)) }
 
 // SetReadOnlyRoot sets readOnlyRootFilesystem on a container, unless readOnly is nil. If the container becomes
 // read-only and has no mount at /tmp, an emptyDir volume is mounted there. Call this function after adding all other

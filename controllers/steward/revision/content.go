@@ -15,6 +15,9 @@ import (
 type Content struct {
 	// Processes lists the Deployments and CronJobs of the revision, starting with the main workload.
 	Processes []Process `json:"processes"`
+	// Digests is empty if the revision was inferred from existing objects, or recorded by operator version 0.11 or
+	// earlier.
+	Digests Digests `json:"digests,omitempty"`
 }
 
 // Process is the stored definition of one Deployment or CronJob in a revision.

@@ -51,7 +51,7 @@ func TestAwaitRollback(t *testing.T) {
 			f := stewardtest.New(t, "{workload: {image: 'shop:1'}, workers: [{name: mail}], jobs: [{name: tidy, schedule: '0 3 * * *'}]}")
 			f.App.Namespace = "prod"
 			f.App.Status.Revision = &steward.RevisionStatus{Wanted: 2}
-			r := &Revisions{app: f.App, processes: map[int64][]revision.Process{1: recorded(f)}}
+			r := &Revisions{app: f.App, processes: map[int64][]revision.Process{1: recorded(f).Processes}}
 			const head = "{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: prod, name: "
 			status := cmp.Or(c.status, rolledBack)
 			cluster := clustertest.New(t).Put(

@@ -9,11 +9,12 @@ import (
 	"unicode"
 
 	. "github.com/onsi/gomega"
+	. "github.com/onsi/gomega/gstruct"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/history"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -22,28 +23,41 @@ import (
 	specfields "git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
 )
 
-// recorded returns the processes of the fixture's spec in the form in which they are read back from a revision record.
-func recorded(f *stewardtest.Fixture) []revision.Process {
-	if f.App.Spec.Workload == nil {
-		return nil
-	}
+// recorded returns the fixture's spec in the form in which it is read back from its ControllerRevision.
+func recorded(f *stewardtest.Fixture) *revision.Content {
 	var content revision.Content
 	for _, p := range spec.Processes(f.App) {
 		switch p.Kind {
 		case kinds.Deployment:
-			template := process.WantedTemplate(f.App, f.Snap, p)
-			strategy := child.DeploymentStrategy(process.SizeInSpec(f.App, f.Snap, p).Recreate)
-			deployment := appsv1ac.DeploymentSpec().WithTemplate(template).WithStrategy(strategy)
+			deployment := appsv1ac.DeploymentSpec().WithTemplate(process.WantedTemplate(f.App, f.Snap, p))
 			content.Processes = append(content.Processes, revision.Process{Name: p.Name, Deployment: deployment})
 		case kinds.CronJob:
 			content.Processes = append(content.Processes, revision.Process{Name: p.Name, CronJob: process.CronJobSpec(f.App, f.Snap, p)})
 		}
 	}
+	content.Digests = rollout.Digests(f.App, content.Processes)
 	data, err := json.Marshal(content)
 	f.Expect(err).NotTo(HaveOccurred())
 	decoded, err := revision.Decode(f.App.Name, data)
 	f.Expect(err).NotTo(HaveOccurred())
-	return decoded.Processes
+	return decoded
+}
+
+// addRevision appends the fixture's spec to the history.
+func (r *Revisions) addRevision(f *stewardtest.Fixture) {
+	number := int64(len(r.history) + 1)
+	r.app = f.App.DeepCopy()
+	r.app.Status.Revision = &steward.RevisionStatus{Wanted: number}
+	r.history = append(r.history, revision.Record{Number: number, ID: rollout.Choose(f.App, f.Snap).Wanted.ID})
+	if f.App.Spec.Workload != nil {
+		r.digests[number] = recorded(f).Digests
+	}
+}
+
+func startingWith(f *stewardtest.Fixture) *Revisions {
+	r := &Revisions{digests: map[int64]revision.Digests{}}
+	r.addRevision(f)
+	return r
 }
 
 func TestHistoryNamesChangedFields(t *testing.T) {
@@ -53,6 +67,8 @@ workload:
   ports: [{name: http, containerPort: 80}]
   env: [{name: TOKEN, value: hunter1}]
   files: {/a: hunter1}
+  sidecars: [{name: a, image: a}, {name: b, image: b}]
+migration: {args: [migrate]}
 workers: [{name: mail, args: [mail]}]
 jobs: [{name: tidy, schedule: '0 3 * * *', args: [tidy]}]`
 	for _, c := range []struct{ edit, want string }{
@@ -63,7 +79,11 @@ jobs: [{name: tidy, schedule: '0 3 * * *', args: [tidy]}]`
 		{"workload: {ports: [{name: web, containerPort: 80}]}", "ports"},
 		{"workload: {envFrom: [{secretRef: {name: more}}], generate: [{name: KEY}]}", "envFrom, generate"},
 		{"workload: {secretFiles: {/tls: tls}, scratch: [{name: tmp, path: /tmp}]}", "scratch, secretFiles"},
-		{"workload: {sidecars: [{name: proxy, image: proxy}]}", "sidecars[proxy] added"},
+		{"workload: {sidecars: [{name: a, image: a}, {name: c, image: b}]}", "sidecars[b] removed, sidecars[c] added"},
+		{"workload: {sidecars: [{name: a, image: a}, {name: b, image: b, env: [{name: A}]}]}", "sidecars[b].env A"},
+		{"workload: {sidecars: [{name: a, image: a}, {name: b, image: b, files: {/b: hunter2}}]}", "files"},
+		{"{workload: {image: 'shop:2'}, migration: {args: [hunter2]}}", "image, migration"},
+		{"{workload: {image: 'shop:2'}, jobs: [{name: tidy, schedule: '0 3 * * *', args: [tidy], suspend: true}]}", "image"},
 		{"workers: [{name: mail, args: [mail], env: [{name: TOKEN, value: hunter2}]}]", "workers[mail].env TOKEN"},
 		{"workers: [{name: post, args: [mail]}]", "workers[mail] removed, workers[post] added"},
 		{"jobs: [{name: tidy, schedule: '0 4 * * *', args: [tidy]}]", "jobs[tidy].schedule"},
@@ -76,11 +96,11 @@ jobs: [{name: tidy, schedule: '0 3 * * *', args: [tidy]}]`
 		{"volume: {storage: 1Gi, paths: {a: /data}, shared: true}", "volume"},
 		{"workload: {apiToken: true}", "apiToken"},
 		{"workload: {ports: []}", "ports"},
-		{"workload: {sidecars: [{name: fetch, image: fetch, runOnce: true}]}", "sidecars[fetch] added"},
-		{"workload: {}", "other settings"},
+		{"workload: {sidecars: [{name: a, image: a, runOnce: true}, {name: b, image: b}]}", "sidecars[a].runOnce"},
+		{"workload: {sidecars: [{name: b, image: b}, {name: a, image: a}]}", "other settings"},
 		{
 			"{workload: {env: [{name: TOKEN, value: hunter2}]}, cache: {}, workers: [{name: mail, args: [post]}]}",
-			"cache, workers[mail].args, env TOKEN, env REDIS_HOST, env REDIS_PASSWORD and 2 more",
+			"cache, workers[mail].args, env TOKEN",
 		},
 		{
 			"workload: {image: 'shop:2', args: [a], runAsUser: 7, nodeSelector: {a: b}, " +
@@ -90,13 +110,11 @@ jobs: [{name: tidy, schedule: '0 3 * * *', args: [tidy]}]`
 	} {
 		t.Run(c.want, func(t *testing.T) {
 			f := stewardtest.New(t, first)
-			processes := map[int64][]revision.Process{1: recorded(f)}
+			r := startingWith(f)
 			f.Edit(c.edit)
 			f.Secret("shop-cache", "uri", "host", "port", "password")
-			processes[2] = recorded(f)
-			f.App.Status.Revision = &steward.RevisionStatus{Wanted: 2}
-			history := revision.History{{Key: revision.Key{Number: 1, ID: "a"}}, {Key: revision.Key{Number: 2, ID: "b"}}}
-			rows := (&Revisions{app: f.App, history: history, processes: processes}).Rows()
+			r.addRevision(f)
+			rows := r.Rows()
 			f.Expect(rows[0].Changes).To(BeEmpty())
 			f.Expect(Table(rows, f.Snap.Now, 0)).To(HaveSuffix("   " + c.want + "\n"))
 			f.Expect(json.Marshal(rows)).To(And(ContainSubstring(`"changes":[`), Not(ContainSubstring("hunter"))))
@@ -121,28 +139,43 @@ func TestHistoryNamesEachField(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.New(t, sequence.Spec)
 			for _, change := range sequence.Changes {
-				earlier, before := record(f, 1), recorded(f)
+				r := startingWith(f)
 				f.Change(change)
-				later, after := record(f, 2), recorded(f)
-				if earlier.ID == later.ID || slices.Contains(unversioned, change.Path) {
+				r.addRevision(f)
+				if r.history[0].ID == r.history[1].ID || slices.Contains(unversioned, change.Path) {
 					continue
 				}
-				r := &Revisions{app: f.App, processes: map[int64][]revision.Process{1: before, 2: after}}
-				words := strings.FieldsFunc(strings.Join(r.changes(earlier, later), " "), isNotLetter)
+				words := strings.FieldsFunc(strings.Join(r.Rows()[1].Changes, " "), isNotLetter)
 				f.Expect(words).To(ContainElement(cmp.Or(shownAs[change.Path], fieldName(change.Path))),
-					"history does not name %s: add the field to changes.go", change.Path)
+					"history does not name %s: add the field to revision.DigestsOf", change.Path)
 			}
 		})
 	}
 }
 
-// record returns the record that the operator would store for the fixture's spec, after its migration.
-func record(f *stewardtest.Fixture, number int64) *revision.Record {
-	r := &revision.Record{Key: revision.Key{Number: number, ID: rollout.Choose(f.App, f.Snap).Wanted.ID}}
-	if f.App.Spec.Migration != nil {
-		r.Migration.ID = rollout.MigrationID(f.App, f.Snap)
+func TestRevisionWithoutDigestsIsListedWithoutChanges(t *testing.T) {
+	f := stewardtest.New(t, "workload: {image: 'shop:1'}")
+	r := startingWith(f)
+	delete(r.digests, 1)
+	for _, image := range []string{"shop:2", "shop:3"} {
+		f.App.Spec.Workload.Image = image
+		r.addRevision(f)
 	}
-	return r
+	f.Expect(r.Rows()).To(HaveExactElements(
+		HaveField("Changes", BeEmpty()), HaveField("Changes", BeEmpty()), HaveField("Changes", ConsistOf("image"))))
+}
+
+// A value that the pod templates do not show must not have a digest of its own, from which it could be guessed.
+func TestHiddenValuesHaveNoDigestOfTheirOwn(t *testing.T) {
+	f := stewardtest.New(t, `
+workload: {image: a, files: {/a: hunter1}, sidecars: [{name: s, image: a, files: {/b: hunter1}}]}
+migration: {args: [hunter1], env: [{name: A, value: hunter1}], sidecars: [{name: s, image: a}]}`)
+	content := history.Pending(f.App, f.Snap, rollout.Choose(f.App, f.Snap))[0].Content
+	filesHash := content.Processes[0].Template().Annotations[steward.AnnotationFilesHash]
+	f.Expect(content.Digests).To(MatchAllKeys(Keys{
+		"":            MatchAllKeys(Keys{"image": Ignore(), "files": Equal(filesHash), "migration": Ignore()}),
+		"sidecars[s]": MatchAllKeys(Keys{"image": Ignore()}),
+	}))
 }
 
 // fieldName returns the name under which the history shows a field: its first element below the process or sidecar.
@@ -182,17 +215,14 @@ func TestHistoryShowsAMigrationOnlyWhereOneRan(t *testing.T) {
 	} {
 		f := stewardtest.New(t, "workload: {image: 'shop:1'}")
 		f.App.Status.Revision = &steward.RevisionStatus{Wanted: 3}
-		r := &Revisions{app: f.App, processes: map[int64][]revision.Process{}}
+		r := &Revisions{app: f.App}
 		for i, facts := range c.facts {
 			number := int64(i + 1)
 			r.history = append(r.history, revision.Record{Key: revision.Key{Number: number}, Facts: facts})
-			r.processes[number] = recorded(f)
 		}
 		rows := r.Rows()
 		for i := range rows {
 			f.Expect(rows[i].Migration).To(Equal(c.want[i]), "%s: row %d", name, i)
-			isEdited := i > 0 && c.facts[i].Migration.ID != c.facts[i-1].Migration.ID
-			f.Expect(rows[i].changeSummary() == "migration").To(Equal(isEdited), "%s: row %d", name, i)
 		}
 	}
 }

@@ -32,7 +32,7 @@ type Row struct {
 	// history uses a database other than the one that the Application manages itself.
 	Database string `json:"database,omitempty"`
 	// Changes lists the fields that differ from the previous row, such as "image" or "env LOG_LEVEL". It contains only
-	// field names, never their values.
+	// field names, never their values. It is empty if either revision has no digests of its spec.
 	Changes []string `json:"changes,omitempty"`
 
 	// rolledOut is true if the revision was ever applied to the workload's Deployment, even if its pods never became

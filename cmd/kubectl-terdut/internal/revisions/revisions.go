@@ -27,6 +27,8 @@ type Revisions struct {
 	// processes maps a revision number to the processes of that revision, with the workload first. Revisions that
 	// cannot be decoded are absent.
 	processes map[int64][]revision.Process
+	// digests maps a revision number to the digests of that revision's spec.
+	digests map[int64]revision.Digests
 }
 
 // Read loads an Application and its revision history. It returns an error if the Application has no workload or no
@@ -36,7 +38,7 @@ func Read(ctx context.Context, c client.Reader, key client.ObjectKey) (*Revision
 	if err != nil {
 		return nil, err
 	}
-	r := &Revisions{app: app, processes: map[int64][]revision.Process{}}
+	r := &Revisions{app: app, processes: map[int64][]revision.Process{}, digests: map[int64]revision.Digests{}}
 	if app.Spec.Workload == nil {
 		return nil, fmt.Errorf("%s has no revisions because it has no workload", r.Name())
 	}
@@ -60,6 +62,7 @@ func Read(ctx context.Context, c client.Reader, key client.ObjectKey) (*Revision
 		// A revision that cannot be decoded is still listed in the history. The operator rejects a rollback to it.
 		if content, decodeErr := revision.Decode(app.Name, object.Data.Raw); decodeErr == nil {
 			r.processes[record.Number] = content.Processes
+			r.digests[record.Number] = content.Digests
 		}
 	}
 	r.history = revision.NewHistory(records)

@@ -146,6 +146,7 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 				record.add(recordedProcess(app, snap, p))
 			}
 		}
+		record.Content.Digests = rollout.Digests(app, record.Content.Processes)
 	}
 	record.setMigration(history, choice.MigrationResult(app, snap, record.Migration))
 	if app.Spec.Migration != nil && choice.Migrated(app, snap) {
