@@ -8,6 +8,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -51,15 +52,20 @@ func VolumeInDeletion(app *v1alpha1.Application, snap *live.Snapshot) *status.Er
 		volume.Ref)
 }
 
-// unusableClaim returns the problem to report for a claim in spec.workload.mounts that pods cannot mount.
-func unusableClaim(use spec.Use, claim live.UnusableClaim) *status.Error {
-	switch {
-	case claim.Owner != "":
-		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s: %s belongs to %s, and cannot be mounted. To share "+
-			"files, create a separate claim", use.Field, use.Ref, claim.Owner)
-	case claim.Terminating:
-		return status.Waiting("", v1alpha1.ReasonClaimMissing, "spec.%s: %s is being deleted, so new pods cannot mount "+
-			"it. Use another claim, or create it again once it is gone", use.Field, use.Ref)
+// CheckClaims returns a problem for the first of the named claims from spec.workload.mounts that pods cannot mount.
+func CheckClaims(snap *live.Snapshot, names []string) *status.Error {
+	for _, name := range names {
+		ref := kinds.Claim.Named(name)
+		switch claim, isUnusable := snap.UnusableClaims[name]; {
+		case claim.Owner != "":
+			return status.Stalled("", v1alpha1.ReasonInvalid, "spec.workload.mounts: %s belongs to %s, and cannot be "+
+				"mounted. To share files, create a separate claim", ref, claim.Owner)
+		case claim.Terminating:
+			return status.Waiting("", v1alpha1.ReasonClaimMissing, "spec.workload.mounts: %s is being deleted, so new "+
+				"pods cannot mount it. Use another claim, or create it again once it is gone", ref)
+		case isUnusable:
+			return status.Waiting("", v1alpha1.ReasonClaimMissing, "spec.workload.mounts: %s does not exist. Create it", ref)
+		}
 	}
-	return status.Waiting("", v1alpha1.ReasonClaimMissing, "spec.%s: %s does not exist. Create it", use.Field, use.Ref)
+	return nil
 }

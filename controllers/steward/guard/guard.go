@@ -16,7 +16,7 @@ import (
 func CannotStart(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *status.Error {
 	return cmp.Or(p.CheckImage(), p.CheckSidecars(), p.CheckMounts(snap.Workload.ServesWithMounts),
 		workloadConflict(app, snap, p), MissingData(app, snap), CutoverWithoutRestore(app, snap),
-		missingKey(app, snap), CheckUses(app, snap, p.Uses()))
+		missingKey(app, snap), CheckClaims(snap, spec.Claims(app)), CheckUses(app, snap, p.Uses()))
 }
 
 // workloadConflict blocks workers, jobs and the migration while a Deployment with the workload's name belongs to

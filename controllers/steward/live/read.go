@@ -47,6 +47,9 @@ func (reader *Reader) Snapshot(ctx context.Context, app *v1alpha1.Application) (
 	if err := reader.readSources(ctx, app, snap); err != nil {
 		return nil, err
 	}
+	if err := reader.ReadClaims(ctx, app, snap, spec.Claims(app)); err != nil {
+		return nil, err
+	}
 	if err := reader.readProviders(ctx, app, snap); err != nil {
 		return nil, err
 	}

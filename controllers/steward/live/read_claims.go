@@ -2,7 +2,6 @@ package live
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,27 +23,23 @@ type UnusableClaim struct {
 	Terminating bool
 }
 
-// readClaim checks a claim from spec.workload.mounts. It adds a usable claim to snap.Keys, and any other to
-// snap.UnusableClaims.
+// ReadClaims checks claims from spec.workload.mounts, and adds those that pods cannot mount to snap.UnusableClaims.
 //
-// The cache omits claims that the operator did not create, so this takes a request. To keep a steady state free of
-// requests, a claim that the workload's Deployment already mounts is assumed to be usable.
-func (reader *Reader) readClaim(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref) error {
-	snap.Versions[ref] = &SourceVersion{}
-	mounted := spec.MountUsesOfPod(&snap.Workload.Template().Spec)
-	if slices.ContainsFunc(mounted, func(use spec.Use) bool { return use.Ref == ref }) {
-		snap.Keys[ref] = sets.New[string]()
-		return nil
-	}
-	switch claim, err := reader.Get(ctx, app, ref, reader.API); {
-	case err != nil:
-		return err
-	case claim == nil:
-		snap.UnusableClaims[ref.Name] = UnusableClaim{}
-	case claim.GetDeletionTimestamp() != nil, ownerOfClaim(claim) != "":
-		snap.UnusableClaims[ref.Name] = UnusableClaim{Owner: ownerOfClaim(claim), Terminating: claim.GetDeletionTimestamp() != nil}
-	default:
-		snap.Keys[ref] = sets.New[string]()
+// The cache omits claims that the operator did not create, so each claim takes a request. To keep a steady state free
+// of requests, a claim that the workload's Deployment already mounts is assumed to be usable.
+func (reader *Reader) ReadClaims(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, names []string) error {
+	for _, name := range sets.List(sets.New(names...)) {
+		if _, isKnown := snap.UnusableClaims[name]; isKnown || spec.PodMountsClaim(&snap.Workload.Template().Spec, name) {
+			continue
+		}
+		switch claim, err := reader.Get(ctx, app, kinds.Claim.Named(name), reader.API); {
+		case err != nil:
+			return err
+		case claim == nil:
+			snap.UnusableClaims[name] = UnusableClaim{}
+		case claim.GetDeletionTimestamp() != nil, ownerOfClaim(claim) != "":
+			snap.UnusableClaims[name] = UnusableClaim{Owner: ownerOfClaim(claim), Terminating: claim.GetDeletionTimestamp() != nil}
+		}
 	}
 	return nil
 }

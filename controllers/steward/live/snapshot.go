@@ -80,9 +80,9 @@ type Snapshot struct {
 	Foreign sets.Set[kinds.Ref]
 
 	// Keys contains the names of the keys in each Secret and ConfigMap that was read, such as those in [spec.Sources].
-	// An object that does not exist has no entry. A claim from spec.workload.mounts has an empty entry if it is usable.
+	// An object that does not exist has no entry.
 	Keys map[kinds.Ref]sets.Set[string]
-	// UnusableClaims contains the other claims from spec.workload.mounts that were read, keyed by name.
+	// UnusableClaims contains the claims from spec.workload.mounts that pods cannot mount, keyed by name.
 	UnusableClaims map[string]UnusableClaim
 	// Restricted is true if the namespace enforces the restricted Pod Security Standard.
 	Restricted        bool

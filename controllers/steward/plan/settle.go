@@ -33,6 +33,8 @@ func settle(
 ) (end *live.Snapshot, children []child.Child, held sets.Set[kinds.Ref]) {
 	end = new(*snap)
 	end.Settled = true
+	end.UnusableClaims = maps.Clone(end.UnusableClaims)
+	maps.DeleteFunc(end.UnusableClaims, func(name string, _ live.UnusableClaim) bool { return unknown(kinds.Claim.Named(name)) })
 	assumeKeys(app, end, facts, unknown)
 	end.Processes = maps.Clone(end.Processes)
 	for _, p := range spec.Processes(app) {

@@ -282,8 +282,8 @@ func liveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []s
 	return podUses(app, &snap.PodsOf(app, ref).Template().Spec, ref)
 }
 
-// podUses returns the Secret and ConfigMap values that the main container and the sidecars of a pod read, and the claims
-// that it mounts. It omits the ConfigMap that is named after the Application, which the operator renders itself.
+// podUses returns the Secret and ConfigMap values that the main container and the sidecars of a pod read. It omits
+// the ConfigMap that is named after the Application, which the operator renders itself.
 func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, process kinds.Ref) []spec.Use {
 	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == process.Name })
 	if i < 0 {

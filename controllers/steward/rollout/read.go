@@ -17,8 +17,8 @@ import (
 )
 
 // ReadHeld adds an earlier revision to the snapshot if it may have to run instead of the revision in the spec. It
-// reads the ControllerRevision, the Deployments and CronJobs listed in it, and the Secrets and ConfigMaps that their
-// pods use.
+// reads the ControllerRevision, the Deployments and CronJobs listed in it, and the Secrets, ConfigMaps and claims that
+// their pods use.
 func ReadHeld(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	choice := Choose(app, snap)
 	// The status will suggest a rollback, and the suggestion depends on which database the last serving revision used.
@@ -45,6 +45,15 @@ func ReadHeld(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 			if err := reader.ReadProcess(ctx, app, snap, ref, reader.Cached, reader.API); err != nil {
 				return err
 			}
+		}
+	}
+	for _, content := range []*revision.Content{snap.Revisions.Content, snap.Revisions.Applied} {
+		if content == nil {
+			continue
+		}
+		// All processes of a revision mount the same claims.
+		if err := reader.ReadClaims(ctx, app, snap, spec.ClaimsOf(&content.Processes[0])); err != nil {
+			return err
 		}
 	}
 	return reader.ReadValues(ctx, app, snap, HeldUses(app, snap))

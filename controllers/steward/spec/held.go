@@ -11,7 +11,7 @@ import (
 // keeps running this definition while the revision in the spec is waiting to start or has been rolled back.
 type HeldProcess struct {
 	revision.Process
-	// Uses lists the Secret and ConfigMap values that the pods of the process read, and their mounted claims.
+	// Uses lists the Secret and ConfigMap values that the pods of the process read.
 	Uses []Use
 	// IsLive is true if the process was reconstructed from its existing Deployment or CronJob, and false if it was
 	// loaded from the ControllerRevision.
@@ -44,12 +44,9 @@ func (e *HeldProcess) HashedUses() (uses []Use) {
 }
 
 // ValuesOf converts references to Secret and ConfigMap values into the format that is stored in a ControllerRevision.
-// It omits claims, whose content never restarts pods.
 func ValuesOf(uses []Use) (values []revision.Value) {
 	for _, use := range uses {
-		if use.Kind != kinds.Claim {
-			values = append(values, revision.Value{Kind: use.Kind.Kind, Name: use.Name, Key: use.Key})
-		}
+		values = append(values, revision.Value{Kind: use.Kind.Kind, Name: use.Name, Key: use.Key})
 	}
 	return values
 }

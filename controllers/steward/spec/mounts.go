@@ -5,9 +5,11 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
 const (
@@ -18,8 +20,7 @@ const (
 	mountsField = "workload.mounts"
 )
 
-// mountUses returns the Secret and ConfigMap values and the claims that the given mounts refer to. It omits
-// SecretProviderClasses, which the operator never reads.
+// mountUses returns the Secret and ConfigMap values that the given mounts refer to.
 func mountUses(mounts []v1alpha1.Mount) (uses []Use) {
 	for _, mount := range mounts {
 		switch {
@@ -27,15 +28,13 @@ func mountUses(mounts []v1alpha1.Mount) (uses []Use) {
 			uses = append(uses, mountUse(kinds.Secret.Named(mount.Secret), mount.SubPath))
 		case mount.ConfigMap != "":
 			uses = append(uses, mountUse(kinds.ConfigMap.Named(mount.ConfigMap), mount.SubPath))
-		case mount.Claim != "":
-			uses = append(uses, mountUse(kinds.Claim.Named(mount.Claim), ""))
 		}
 	}
 	return uses
 }
 
-// MountUsesOfPod recovers the uses of spec.workload.mounts from the volumes of a rendered pod.
-func MountUsesOfPod(pod *corev1.PodSpec) (uses []Use) {
+// mountUsesOfPod recovers the uses of spec.workload.mounts from the volumes of a rendered pod.
+func mountUsesOfPod(pod *corev1.PodSpec) (uses []Use) {
 	onlyKey := func(items []corev1.KeyToPath) string {
 		if len(items) != 1 {
 			return ""
@@ -50,8 +49,6 @@ func MountUsesOfPod(pod *corev1.PodSpec) (uses []Use) {
 			uses = append(uses, mountUse(kinds.Secret.Named(volume.Secret.SecretName), onlyKey(volume.Secret.Items)))
 		case volume.ConfigMap != nil:
 			uses = append(uses, mountUse(kinds.ConfigMap.Named(volume.ConfigMap.Name), onlyKey(volume.ConfigMap.Items)))
-		case volume.PersistentVolumeClaim != nil:
-			uses = append(uses, mountUse(kinds.Claim.Named(volume.PersistentVolumeClaim.ClaimName), ""))
 		}
 	}
 	return uses
@@ -59,6 +56,39 @@ func MountUsesOfPod(pod *corev1.PodSpec) (uses []Use) {
 
 func mountUse(source kinds.Ref, key string) Use {
 	return Use{Ref: source, Key: key, Mounted: true, Field: mountsField}
+}
+
+// Claims returns the names of the claims in spec.workload.mounts, which every process mounts. The result contains
+// duplicates if a claim is mounted more than once.
+func Claims(app *v1alpha1.Application) (names []string) {
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	for _, mount := range app.Spec.Workload.Mounts {
+		if mount.Claim != "" {
+			names = append(names, mount.Claim)
+		}
+	}
+	return names
+}
+
+// ClaimsOf returns the names of the claims from spec.workload.mounts in a process of an earlier revision.
+func ClaimsOf(p *revision.Process) (names []string) {
+	volumes := p.Template().Spec.Volumes
+	for i := range volumes {
+		claim := volumes[i].PersistentVolumeClaim
+		if claim != nil && strings.HasPrefix(ptr.Deref(volumes[i].Name, ""), MountPrefix) {
+			names = append(names, ptr.Deref(claim.ClaimName, ""))
+		}
+	}
+	return names
+}
+
+// PodMountsClaim reports whether a rendered pod mounts the named claim because of spec.workload.mounts.
+func PodMountsClaim(pod *corev1.PodSpec, name string) bool {
+	return slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool {
+		return strings.HasPrefix(v.Name, MountPrefix) && v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == name
+	})
 }
 
 // WritesTo reports whether any of the given mounts makes the named claim writable.
