@@ -77,7 +77,7 @@ func (choice *Choice) heldRevision(app *v1alpha1.Application, snap *live.Snapsho
 // the processes of the ControllerRevisions that have been loaded into [live.Revisions].
 func HeldUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Use) {
 	for _, ref := range snap.ExistingProcesses(app) {
-		uses = append(uses, liveUses(app, snap, ref)...)
+		uses = append(uses, LiveUses(app, snap, ref)...)
 	}
 	for _, content := range []*revision.Content{snap.Revisions.Content, snap.Revisions.Applied} {
 		if content == nil {
@@ -89,18 +89,6 @@ func HeldUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Use) 
 		}
 	}
 	return uses
-}
-
-// heldHashes returns, for each Deployment that runs an earlier revision, the Secret and ConfigMap values from which
-// [live.Pods.HeldHash] is computed.
-func (choice *Choice) heldHashes(app *v1alpha1.Application, snap *live.Snapshot) map[kinds.Ref][]spec.Use {
-	hashes := map[kinds.Ref][]spec.Use{}
-	for _, p := range choice.RunningProcesses(app, snap) {
-		if p.Held != nil && p.Kind == kinds.Deployment {
-			hashes[p.Ref] = p.Held.HashedUses()
-		}
-	}
-	return hashes
 }
 
 // heldProcesses contains the processes of the earlier revision that runs while the revision in the spec is waiting
@@ -231,7 +219,7 @@ func FromLiveObjects(app *v1alpha1.Application, snap *live.Snapshot) (all []*spe
 // fromLiveObject reconstructs a process from the fields that the operator owns in its Deployment or CronJob. It returns
 // nil if the object does not exist, or if its managedFields no longer show which fields the operator applied.
 func fromLiveObject(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *spec.HeldProcess {
-	e := &spec.HeldProcess{Process: revision.Process{Name: ref.Name}, Uses: liveUses(app, snap, ref), IsLive: true}
+	e := &spec.HeldProcess{Process: revision.Process{Name: ref.Name}, Uses: LiveUses(app, snap, ref), IsLive: true}
 	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
 		if ours := apply.AppliedSpec(existing.Deployment); ours != nil {
@@ -269,16 +257,8 @@ func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Proc
 	return e
 }
 
-// HashedLiveUses returns the Secret and ConfigMap values that the pod template of an existing Deployment reads, in the
-// form from which its hash is computed.
-func HashedLiveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []spec.Use {
-	e := &spec.HeldProcess{Uses: liveUses(app, snap, ref)}
-	e.Hashed = spec.ValuesOf(e.Uses)
-	return e.HashedUses()
-}
-
-// liveUses returns the Secret and ConfigMap values that the pod template of an existing Deployment or CronJob reads.
-func liveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []spec.Use {
+// LiveUses returns the Secret and ConfigMap values that the pod template of an existing Deployment or CronJob reads.
+func LiveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []spec.Use {
 	return podUses(app, &snap.PodsOf(app, ref).Template().Spec, ref)
 }
 

@@ -102,7 +102,7 @@ func (choice *Choice) InferRecord(app *v1alpha1.Application, snap *live.Snapshot
 func usesDatabaseNow(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	database := spec.Database(app)
 	credentials := kinds.Secret.Named(database.ManagedSecret)
-	uses := liveUses(app, snap, kinds.Deployment.Named(app.Name))
+	uses := LiveUses(app, snap, kinds.Deployment.Named(app.Name))
 	if slices.ContainsFunc(uses, func(use spec.Use) bool { return use.Ref == credentials }) {
 		return database.Managed || snap.Database != nil
 	}

@@ -64,22 +64,32 @@ func ReadHeld(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 func ReadHeldHashes(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
 ) error {
-	for ref, uses := range choice.heldHashes(app, snap) {
-		sum, err := reader.HashValues(ctx, app, snap, uses, ref.Name)
+	for _, p := range choice.RunningProcesses(app, snap) {
+		if p.Held == nil || p.Kind != kinds.Deployment {
+			continue
+		}
+		hashes, err := ReadHashes(ctx, reader, app, snap, p.Held.HashedUses(), p.Name)
 		if err != nil {
 			return err
 		}
-		secrets := slices.DeleteFunc(uses, func(use spec.Use) bool { return use.Kind != kinds.Secret })
-		secretsSum, err := reader.HashValues(ctx, app, snap, secrets, ref.Name)
-		if err != nil {
-			return err
-		}
-		existing := snap.PodsOf(app, ref)
-		existing.HeldHash = sum
-		existing.HeldSecretsHash = secretsSum
-		snap.SetPods(app, ref, existing)
+		existing := snap.PodsOf(app, p.Ref)
+		existing.HeldHashes = hashes
+		snap.SetPods(app, p.Ref, existing)
 	}
 	return nil
+}
+
+// ReadHashes hashes the given Secret and ConfigMap values, which the pods of the named Deployment read.
+func ReadHashes(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use,
+	deployment string,
+) (hashes live.Hashes, err error) {
+	if hashes.All, err = reader.HashValues(ctx, app, snap, uses, deployment); err != nil {
+		return hashes, err
+	}
+	secrets := slices.DeleteFunc(slices.Clone(uses), func(use spec.Use) bool { return use.Kind != kinds.Secret })
+	hashes.Secrets, err = reader.HashValues(ctx, app, snap, secrets, deployment)
+	return hashes, err
 }
 
 // readContent reads the ControllerRevision with the given number into snap.Revisions.Content.

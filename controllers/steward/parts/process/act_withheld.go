@@ -56,62 +56,56 @@ type tracker struct {
 }
 
 func (t *tracker) track(ctx context.Context, isHeld bool) error {
-	uses := rollout.HashedLiveUses(t.app, t.snap, t.result.Ref)
-	secrets := slices.DeleteFunc(slices.Clone(uses), func(use spec.Use) bool { return use.Kind != kinds.Secret })
-	allHash, allErr := t.reader.HashValues(ctx, t.app, t.snap, uses, t.deployment.Name)
-	secretsHash, secretsErr := t.reader.HashValues(ctx, t.app, t.snap, secrets, t.deployment.Name)
-	if err := errors.Join(allErr, secretsErr); err != nil {
+	uses := rollout.LiveUses(t.app, t.snap, t.result.Ref)
+	current, err := rollout.ReadHashes(ctx, t.reader, t.app, t.snap, uses, t.deployment.Name)
+	if err != nil {
 		return err
 	}
-	current := values{All: allHash, Secrets: secretsHash}
-	recorded := periodsOf(t.deployment)
+	recorded := periodOf(t.deployment)
 	rolledOut := t.deployment.Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash]
 	isUnchanged := rolledOut == current.All || rolledOut == t.snap.PodsOf(t.app, t.result.Ref).Hash
 	switch {
 	case isHeld && !isUnchanged:
-		return t.record(ctx, recorded.withCurrent(current, t.snap.Now))
-	// A rollout replaces the pods anyway. The periods are kept in case it is rolled back.
-	case isHeld, isRollingOut(t.deployment):
-		return t.record(ctx, recorded.closed(t.snap.Now))
-	case len(recorded) == 0:
-		return t.record(ctx, nil)
+		return t.record(ctx, recorded.through(period{Values: current, From: metav1.NewTime(t.snap.Now)}))
+	// A rollout replaces the pods anyway. The period is kept in case it is rolled back.
+	case isHeld, isRollingOut(t.deployment), recorded.From.IsZero():
+		return t.record(ctx, recorded.ended(t.snap.Now))
 	}
-	return t.settle(ctx, recorded.closed(t.snap.Now), current, secrets)
+	return t.settle(ctx, recorded.ended(t.snap.Now), current, uses)
 }
 
-// settle handles the periods of a Deployment whose release is no longer held. It removes them once no pod is outdated.
-func (t *tracker) settle(ctx context.Context, recorded periods, current values, secrets []spec.Use) error {
+// settle handles the period of a Deployment whose release is no longer held. It removes it once no pod is outdated.
+func (t *tracker) settle(ctx context.Context, recorded period, current live.Hashes, uses []spec.Use) error {
 	members, err := live.ListPods(ctx, t.app, t.reader.API, t.deployment.Spec.Selector.MatchLabels)
 	if err != nil {
 		return err
 	}
 	outdated := recorded.outdatedPods(members, current)
 	if len(outdated) == 0 {
-		if wait := recorded[len(recorded)-1].Until.Add(startDelay).Sub(t.snap.Now); wait > 0 {
+		if wait := recorded.Until.Add(startDelay).Sub(t.snap.Now); wait > 0 {
 			t.w.RequeueAfter(wait)
 			return t.record(ctx, recorded)
 		}
-		return t.record(ctx, nil)
+		return t.record(ctx, period{})
 	}
 
 	// If only ConfigMap values have differed, no pod can hold the last copy of a Secret's value.
-	secretsDiffered := slices.ContainsFunc(recorded, func(p period) bool { return p.Values.Secrets != current.Secrets })
-	empty := slices.IndexFunc(secrets, func(use spec.Use) bool { return t.snap.Keys[use.Ref].Len() == 0 })
-	if secretsDiffered && empty >= 0 {
+	empty := slices.IndexFunc(uses, func(use spec.Use) bool { return use.Kind == kinds.Secret && t.snap.Keys[use.Ref].Len() == 0 })
+	if recorded.Values.Secrets != current.Secrets && empty >= 0 {
 		t.result.Warnings = append(t.result.Warnings, warning.Hint("these pods still use a value that was changed and "+
 			"then reverted: %s. They are not replaced automatically, because %s is missing or empty and they may hold "+
 			"the last copy of a value. To replace them, run kubectl terdut restart -n %s %s",
-			strings.Join(outdated, ", "), secrets[empty].Ref, t.app.Namespace, t.app.Name))
+			strings.Join(outdated, ", "), uses[empty].Ref, t.app.Namespace, t.app.Name))
 		t.w.RequeueAfter(status.PollInterval)
 		return t.record(ctx, recorded)
 	}
 	return t.restart(ctx, outdated[0])
 }
 
-// restart starts a rolling restart in the same way as `kubectl rollout restart`, and removes the periods.
+// restart starts a rolling restart in the same way as `kubectl rollout restart`, and removes the period.
 func (t *tracker) restart(ctx context.Context, outdatedPod string) error {
 	err := apply.Patch(ctx, t.w.Client, t.deployment, func(d *appsv1.Deployment) {
-		periods(nil).recordOn(d)
+		period{}.recordOn(d)
 		metav1.SetMetaDataAnnotation(&d.Spec.Template.ObjectMeta, spec.AnnotationRestartedAt, t.snap.Now.UTC().Format(time.RFC3339))
 	})
 	if err == nil {
@@ -122,8 +116,8 @@ func (t *tracker) restart(ctx context.Context, outdatedPod string) error {
 	return err
 }
 
-func (t *tracker) record(ctx context.Context, all periods) error {
-	return apply.Patch(ctx, t.w.Client, t.deployment, all.recordOn)
+func (t *tracker) record(ctx context.Context, p period) error {
+	return apply.Patch(ctx, t.w.Client, t.deployment, p.recordOn)
 }
 
 // isRollingOut reports whether a Deployment may still have pods of an earlier pod template.
