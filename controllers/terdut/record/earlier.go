@@ -3,6 +3,7 @@ package record
 import (
 	"context"
 	"slices"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -64,42 +65,78 @@ func (r *Recorder) Follow(
 	if Earlier(r.Resource) != nil {
 		before = r.Resource.RemoteStatus().Earlier
 	}
-	hasChanged := before == nil || before.Database != database
-	var regained *remote.Object
-	// After a change of the database, the earlier object takes precedence over one that resembles the current object.
-	if !isPresent || hasChanged {
-		if regained, err = r.findEarlier(ctx, k, listed); err != nil {
+	seen := sighting{state: state, isPresent: isPresent, hasChanged: before == nil || before.Database != database}
+	if seen.mayHaveReturned() {
+		if seen.regained, err = r.findEarlier(ctx, k, listed); err != nil {
 			return false, err
 		}
 	}
-	if !hasChanged && regained == nil {
+	next := seen.decide(w.Now())
+	if !next.forget {
 		return false, nil
 	}
 	r.Resource.RemoteStatus().Earlier = nil
-	if !isPresent && hasChanged {
+	if next.remember {
 		remember(r.Resource, database)
 	}
-	if regained != nil {
-		object := &remote.Record{ID: regained.ID, CreatedAt: regained.CreatedAt, Name: regained.Name}
-		state.Current = object
-		if regained.KeyLost {
-			// The object's key was rotated in the meantime, so replace the object without a grace period.
-			state = remote.State{Retiring: object, DeleteAfter: w.Now(), Rotated: state.Rotated}
-		}
-		w.Event(v1alpha1.EventAdopted, "%s %q (ID %d) is on the server again, because the server has returned to its "+
-			"earlier database", k.Desired().Noun, regained.Name, regained.ID)
+	if next.store != nil {
+		k.Store(*next.store)
 	}
-	// Without creation times, an object that seems to be present may be one with the same ID in the other database. Store
-	// it again to record its team.
-	if isPresent || regained != nil {
-		k.Store(state)
+	if seen.regained != nil {
+		w.Event(v1alpha1.EventAdopted, "%s %q (ID %d) is on the server again, because the server has returned to its "+
+			"earlier database", k.Desired().Noun, seen.regained.Name, seen.regained.ID)
 	}
 	r.discard(before)
 	if before == nil && r.Resource.RemoteStatus().Earlier == nil {
 		return false, nil
 	}
 	// Save the status now, because the caller is about to create a replacement or to use the regained object.
-	return regained != nil, w.Save(ctx)
+	return seen.regained != nil, w.Save(ctx)
+}
+
+// sighting is what [Recorder.Follow] has read about a resource's objects.
+type sighting struct {
+	state remote.State
+	// isPresent is true if the server lists the current object.
+	isPresent bool
+	// hasChanged is true if status.earlier is empty, or refers to another database than the operator remembers.
+	hasChanged bool
+	// regained is the object from status.earlier, if the server lists it again.
+	regained *remote.Object
+}
+
+// decision describes how a resource's records change. The zero value changes nothing.
+type decision struct {
+	// forget clears status.earlier, and remember then fills it with the records from before the change.
+	forget, remember bool
+	// store is the new state. It is nil if the records stay as they are.
+	store *remote.State
+}
+
+// mayHaveReturned reports whether the object from status.earlier should be looked for. After a change of the database,
+// it takes precedence over an object that resembles the current one.
+func (s sighting) mayHaveReturned() bool { return !s.isPresent || s.hasChanged }
+
+func (s sighting) decide(now time.Time) decision {
+	if !s.hasChanged && s.regained == nil {
+		return decision{}
+	}
+	next := decision{forget: true, remember: !s.isPresent && s.hasChanged}
+	switch {
+	case s.regained != nil:
+		object := &remote.Record{ID: s.regained.ID, CreatedAt: s.regained.CreatedAt, Name: s.regained.Name}
+		s.state.Current = object
+		if s.regained.KeyLost {
+			// The object's key was rotated in the meantime, so replace the object without a grace period.
+			s.state = remote.State{Retiring: object, DeleteAfter: now, Rotated: s.state.Rotated}
+		}
+		next.store = &s.state
+	// Without creation times, an object that seems to be present may be one with the same ID in the other database. Store
+	// it again to record its team.
+	case s.isPresent:
+		next.store = &s.state
+	}
+	return next
 }
 
 // findEarlier returns the listed object that the resource used in the earlier database, unless another resource has
