@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -113,6 +114,7 @@ func (p *plugin) runRepair(ctx context.Context, args []string, options repairOpt
 	// The cluster flags are added here, because the rest of the output contains the user's data, which must not change.
 	databases.Command = p.clusterFlags().AddTo(
 		fmt.Sprintf("kubectl terdut repair -n %s %s --from %s", apps[0].Namespace, apps[0].Name, apps[1].Name))
+	unsetPostgresVariables()
 	var err error
 	if databases.Target, err = primaries[0].Connect(ctx, p.api, p.access); err != nil {
 		return err
@@ -157,5 +159,15 @@ func (p *plugin) warnBeforeRepair(ctx context.Context, target *steward.Applicati
 	if !slices.ContainsFunc(all.Items, usesTarget) {
 		p.complain("warning: %s is a restored copy that no service uses. If you swapped the names, use: "+
 			"kubectl terdut repair -n %s %s --from %[1]s", target.Name, target.Namespace, from)
+	}
+}
+
+// unsetPostgresVariables removes settings such as PGOPTIONS, which are meant for the user's other databases.
+func unsetPostgresVariables() {
+	for _, variable := range os.Environ() {
+		if name, _, _ := strings.Cut(variable, "="); strings.HasPrefix(name, "PG") {
+			// Unsetenv fails only for an invalid name.
+			_ = os.Unsetenv(name)
+		}
 	}
 }

@@ -4,9 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"os"
 	"slices"
-	"strings"
 
 	"github.com/jackc/pgx/v5"
 	corev1 "k8s.io/api/core/v1"
@@ -64,17 +62,12 @@ func FindPrimary(ctx context.Context, c client.Reader, app *steward.Application)
 	return &Primary{Secret: secret, app: app, pod: &running[0]}, nil
 }
 
-// Connect connects to the primary through a port-forward, as the Application's database user.
+// Connect connects to the primary through a port-forward, as the Application's database user. The caller must first
+// remove the PG variables from the environment, because pgx has no option to ignore them.
 func (p *Primary) Connect(ctx context.Context, c client.Reader, access *rest.Config) (*pgx.Conn, error) {
 	secret := &corev1.Secret{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: p.app.Namespace, Name: p.Secret}, secret); err != nil {
 		return nil, err
-	}
-	// pgx has no option to ignore the environment, whose settings are meant for the user's other databases.
-	for _, variable := range os.Environ() {
-		if name, _, _ := strings.Cut(variable, "="); strings.HasPrefix(name, "PG") {
-			_ = os.Unsetenv(name)
-		}
 	}
 	config, err := pgx.ParseConfig("host=" + p.pod.Name + " sslmode=prefer sslrootcert='' sslcert='' sslkey='' " +
 		"connect_timeout=30 application_name=kubectl-terdut")
