@@ -8,6 +8,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/doctor"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 )
 
 func (p *plugin) doctor() *cobra.Command {
@@ -64,7 +65,7 @@ func (p *plugin) showFindings(report *doctor.Report) {
 	for _, f := range report.Findings {
 		p.say("%s\n  %s\n  $ %s\n", p.red(f.Resource), terminal.Wrap(f.Problem, 2, width), f.Command)
 	}
-	summary := counted(len(report.Findings), "finding")
+	summary := plural.Count(len(report.Findings), "finding", "findings")
 	if len(report.Gaps) > 0 {
 		summary += ", but not everything was checked: see the warnings"
 	}

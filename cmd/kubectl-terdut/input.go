@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/manifest"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
@@ -58,7 +59,7 @@ func (p *plugin) read(ctx context.Context, in *input, namespace string) ([]manif
 	p.warn(warnings...)
 	if in.strict && len(warnings) > 0 {
 		return nil, fmt.Errorf("the manifest has %s and --strict is set. Correct the manifest, or remove --strict",
-			counted(len(warnings), "warning"))
+			plural.Count(len(warnings), "warning", "warnings"))
 	}
 	return manifests, err
 }

@@ -276,14 +276,6 @@ func (p *plugin) writeData(text string) {
 // say writes a formatted line to standard output.
 func (p *plugin) say(format string, args ...any) { p.write(fmt.Sprintf(format+"\n", args...)) }
 
-// counted returns a number with its noun, such as "1 finding" or "2 findings".
-func counted(number int, noun string) string {
-	if number == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", number, noun)
-}
-
 // complain writes a formatted line to standard error.
 func (p *plugin) complain(format string, args ...any) {
 	p.messages().Say(format, args...)

@@ -26,6 +26,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
 )
 
@@ -89,10 +90,10 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		}
 	}
 	if o.DryRun {
-		printLine(o.Out, "the finalizers of %s would be removed", status.Count(released, "object", "objects"))
+		printLine(o.Out, "the finalizers of %s would be removed", plural.Count(released, "object", "objects"))
 	} else {
 		printLine(o.Out, "removed the finalizers of %s; nothing was deleted on the terdut-servers",
-			status.Count(released, "object", "objects"))
+			plural.Count(released, "object", "objects"))
 	}
 	return errors.Join(errs...)
 }

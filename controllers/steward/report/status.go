@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -49,7 +50,7 @@ func (rep *Report) Deployment(
 	}
 	switch {
 	case problem == nil:
-		return status.Count(deployment.Status.ReadyReplicas, "pod is ready", "pods are ready"), err
+		return plural.Count(deployment.Status.ReadyReplicas, "pod is ready", "pods are ready"), err
 	case problem.Reason == pods.RolloutFailed && condition != v1alpha1.ConditionCacheReady:
 		problem.Message += choice.HowToRollBack(app, snap)
 		return "", problem

@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
@@ -31,7 +32,7 @@ func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbo
 
 	foreign, perimeterErr := r.applyPerimeter(ctx, w, box)
 	unchecked, routesErr := r.observeRoutes(ctx, box)
-	applied := status.Count(len(box.Class.Spec.Policies), "network policy is applied", "network policies are applied")
+	applied := plural.Count(len(box.Class.Spec.Policies), "network policy is applied", "network policies are applied")
 	applied = warning.Append(applied, unchecked)
 	found.Report(cmp.Or(perimeterErr, box.CheckPolicies(foreign)), ready(v1alpha1.ConditionPerimeterReady, applied))
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
@@ -22,7 +22,7 @@ func (s Sandbox) RunningMessage(now time.Time) string {
 	if days := WarningDue(expiry, now); days != 0 {
 		message = warning.Append(message, warning.Hint(
 			"the sandbox expires within %s. To keep it running, set a later spec.expiry",
-			status.Count(days, "day", "days")))
+			plural.Count(days, "day", "days")))
 	}
 	return warning.Append(message, budgetWarning)
 }

@@ -14,6 +14,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
@@ -73,7 +74,7 @@ func CheckCaps(app *v1alpha1.App, class *v1alpha1.AppClass) error {
 // megabyte, which usually means that the unit is missing. That mistake would otherwise go unnoticed until the first
 // volume is created.
 func Describe(caps v1alpha1.Caps) string {
-	text := fmt.Sprintf("%s CPU, %s memory, %s storage, %s", caps.CPU, caps.Memory, caps.Storage, status.Count(caps.Pods, "pod", "pods"))
+	text := fmt.Sprintf("%s CPU, %s memory, %s storage, %s", caps.CPU, caps.Memory, caps.Storage, plural.Count(caps.Pods, "pod", "pods"))
 	if exceeds("1M", caps.Storage) {
 		return warning.Append(text, warning.Mistake(
 			"the storage limit is less than a megabyte, which is too small for any volume. Write a size such as 10Gi"))

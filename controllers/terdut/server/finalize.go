@@ -18,6 +18,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
@@ -140,7 +141,7 @@ func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server 
 				"delete its TerdutTeams. If you deleted the TerdutServer by mistake, set the annotation %s=true to "+
 				"finish the deletion, and then apply the TerdutServer again. This keeps the teams, the data and the "+
 				"API key",
-			status.Count(len(teams), "TerdutTeam", "TerdutTeams"), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
+			plural.Count(len(teams), "TerdutTeam", "TerdutTeams"), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
 	}
 	// Namespaces that the operator cannot read may still contain teams, so the deletion waits. It does not wait if the
 	// server's own namespace is terminating, because the server's pods are then deleted regardless.

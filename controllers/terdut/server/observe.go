@@ -12,6 +12,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 )
 
 // observe reports the DatabaseReady and Available conditions from the state of the Deployment. running is true if at
@@ -75,7 +76,7 @@ func (r *Reconciler) observe(
 func (r *Reconciler) observePods(ctx context.Context, d *appsv1.Deployment, found *status.Findings) error {
 	condition := v1alpha1.ConditionAvailable
 	if d.Status.ReadyReplicas > 0 {
-		message := status.Count(d.Status.ReadyReplicas, "pod is ready", "pods are ready")
+		message := plural.Count(d.Status.ReadyReplicas, "pod is ready", "pods are ready")
 		found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, message))
 		condition = v1alpha1.ConditionReady
 	}

@@ -7,14 +7,10 @@ import (
 	"unicode"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 )
 
-func countRows(count int64) string {
-	if count == 1 {
-		return "1 row"
-	}
-	return fmt.Sprintf("%d rows", count)
-}
+func countRows(count int64) string { return plural.Count(count, "row", "rows") }
 
 // Text returns the comparison for people.
 func (c *Comparison) Text() string {

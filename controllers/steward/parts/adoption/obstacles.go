@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -110,7 +111,7 @@ func deploymentObstacle(app *v1alpha1.Application, old *appsv1.Deployment) strin
 	case replicas > spec.Effective(app).Replicas:
 		return fmt.Sprintf("it has %s, but the Application would keep only %d. Scale the Deployment down, or "+
 			"raise spec.workload.replicas unless the Application is suspended or has a volume that is not shared",
-			status.Count(replicas, "pod", "pods"), spec.Effective(app).Replicas)
+			plural.Count(replicas, "pod", "pods"), spec.Effective(app).Replicas)
 	}
 	return ""
 }

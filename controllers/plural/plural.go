@@ -1,4 +1,5 @@
-package status
+// Package plural formats counts for the messages of the operator and the plugin.
+package plural
 
 import "fmt"
 
