@@ -72,7 +72,7 @@ func Find(
 	if err != nil {
 		return nil, err
 	}
-	found, err := inspect(app, object, service, members, now)
+	found, err := inspect(app, object, service, members, changed, now)
 	if err != nil || found.isBlocked {
 		return nil, err
 	}
@@ -113,7 +113,8 @@ type observation struct {
 }
 
 func inspect(
-	app *v1alpha1.Application, object client.Object, service spec.DataService, members []corev1.Pod, now time.Time,
+	app *v1alpha1.Application, object client.Object, service spec.DataService, members []corev1.Pod,
+	changed, now time.Time,
 ) (observation, error) {
 	switch service.Kind {
 	case kinds.Cluster:
@@ -121,7 +122,7 @@ func inspect(
 		if err := live.Decode(object, &cluster); err != nil {
 			return observation{}, err
 		}
-		return inspectDatabase(app, cluster, members, apply.LastApplied(object), now), nil
+		return inspectDatabase(app, cluster, members, changed, now), nil
 	case kinds.RabbitmqCluster:
 		var queue *live.Queue
 		if err := live.Decode(object, &queue); err != nil {
@@ -139,7 +140,7 @@ func podLabels(app *v1alpha1.Application, service spec.DataService) map[string]s
 	case kinds.RabbitmqCluster:
 		return spec.QueuePods(app)
 	}
-	return map[string]string{spec.LabelFailover: service.Name}
+	return spec.FailoverPods(app)
 }
 
 // lastProgress returns the time of the change or the creation time of the newest pod, whichever is later. It returns

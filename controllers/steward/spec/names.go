@@ -75,6 +75,11 @@ func QueuePods(app *v1alpha1.Application) map[string]string {
 	return map[string]string{LabelName: v1alpha1.QueueName(app.Name), "app.kubernetes.io/component": "rabbitmq"}
 }
 
+// FailoverPods returns the labels that select the server and Sentinel pods of a highly available cache.
+func FailoverPods(app *v1alpha1.Application) map[string]string {
+	return map[string]string{LabelFailover: v1alpha1.CacheName(app.Name)}
+}
+
 // VolumeBackupCronJob returns a reference to the CronJob that backs up the volume. Unlike the CronJobs in spec.jobs, it
 // is not one of the Application's processes and is not part of a revision.
 func VolumeBackupCronJob(app *v1alpha1.Application) kinds.Ref {

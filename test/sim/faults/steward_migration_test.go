@@ -3,7 +3,6 @@ package faults
 import (
 	"fmt"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -133,9 +132,6 @@ func migrationScenarios() []scenario {
 	expectFailed := expectCondition(shopApplication, "Stalled", "True MigrationFailed")
 	// When a Cluster resumes from hibernation, its Ready condition becomes True before any instance is ready.
 	reportReadyWithoutInstances := patch(databaseCluster, "status: {conditions: [{type: Ready, status: 'True'}]}")
-	deleteInForeground := withObject(shopApplication, func(r *run, o *unstructured.Unstructured) error {
-		return r.user.Delete(ctx, o, client.PropagationPolicy(metav1.DeletePropagationForeground))
-	})
 	return []scenario{
 		{name: "migration", before: running[:1], steps: steps{
 			deploy, expectReady(shopApplication),
@@ -241,7 +237,7 @@ func migrationScenarios() []scenario {
 			},
 		},
 		{name: "migration-deleted", before: hanging, steps: steps{
-			deleteInForeground, expectMessage("Ready", "the migration is running"),
+			removeInForeground(shopApplication), expectMessage("Ready", "the migration is running"),
 			complete, expectAbsent(shopApplication, databaseCluster, migrationJob),
 		}},
 	}

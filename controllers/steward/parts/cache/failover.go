@@ -135,14 +135,9 @@ func failoverMeta(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, 
 	return metadata
 }
 
-// failoverLabels returns the labels that select the server and Sentinel pods of a highly available cache.
-func failoverLabels(app *v1alpha1.Application) labels.Set {
-	return labels.Set{spec.LabelFailover: v1alpha1.CacheName(app.Name)}
-}
-
 // masterLabels returns the labels that select the current master pod of a highly available cache.
 func masterLabels(app *v1alpha1.Application) labels.Set {
-	return labels.Merge(failoverLabels(app), labels.Set{"redisfailovers-role": "master"})
+	return labels.Merge(spec.FailoverPods(app), labels.Set{"redisfailovers-role": "master"})
 }
 
 // whyNoFailoverPods returns troubleshooting advice for a RedisFailover that has no pods at all.

@@ -67,7 +67,7 @@ func placementAnnotations(placement site.Placement) map[string]string {
 // operator's default is not sufficient, because it does not keep a replica away from the master's node. The result is
 // nil for an existing cache that lacks this rule, because adding the rule would restart its pods.
 func serverAffinity(app *v1alpha1.Application, existing *ExistingFailover) *corev1ac.AffinityApplyConfiguration {
-	servers := failoverLabels(app)
+	servers := spec.FailoverPods(app)
 	servers["app.kubernetes.io/component"] = "redis"
 	apart := child.PreferApart(child.ApartBy(corev1.LabelHostname, servers))
 	if existing != nil && !reflect.DeepEqual(existing.Spec.Redis.Affinity.PodAntiAffinity, apart) {

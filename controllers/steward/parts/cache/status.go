@@ -54,7 +54,7 @@ func failoverStatus(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	rep *report.Report, ref kinds.Ref,
 ) (string, error) {
-	members, err := live.ListPods(ctx, app, reader.Unlabeled, failoverLabels(app))
+	members, err := live.ListPods(ctx, app, reader.Unlabeled, spec.FailoverPods(app))
 	if err != nil {
 		return "", err
 	}

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -45,8 +44,9 @@ const (
 		"lastState: {terminated: {exitCode: 137, reason: OOMKilled, finishedAt: '2026-12-03T09:11:00Z'}}}]}"
 )
 
-// instances is a fake API server that serves a Cluster and one of its pods. It counts the list requests.
+// instances is a fake API server that lists one pod of a Cluster. It counts the list requests.
 type instances struct {
+	client.Reader
 	cluster *cnpg.Cluster
 	pod     *corev1.Pod
 	lists   int
@@ -59,11 +59,6 @@ func newInstances(t *testing.T, status, pod string) *instances {
 			"status: {instances: 3, currentPrimary: a, instanceNames: [a, b, c], "+status+"}}"),
 		pod: objects.Parse[corev1.Pod](t, "{"+pod+"}"),
 	}
-}
-
-func (i *instances) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) (err error) {
-	o.(*unstructured.Unstructured).Object, err = runtime.DefaultUnstructuredConverter.ToUnstructured(i.cluster)
-	return err
 }
 
 func (i *instances) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
