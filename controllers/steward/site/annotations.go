@@ -8,6 +8,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
+// AnnotationIssuer names the ClusterIssuer from which cert-manager requests the certificate of an Ingress.
+const AnnotationIssuer = "cert-manager.io/cluster-issuer"
+
 // AnnotationKeys is a list of annotation keys. A pointer to it implements [flag.Value].
 type AnnotationKeys []string
 

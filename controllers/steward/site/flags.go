@@ -82,7 +82,7 @@ func (s *Settings) addIngressAnnotation(text string) error {
 		return fmt.Errorf("--steward-ingress-annotation is %q, but must have the form key=value, such as "+
 			"kubernetes.io/ingress.class=gce", text)
 	}
-	if key == "cert-manager.io/cluster-issuer" {
+	if key == AnnotationIssuer {
 		return fmt.Errorf("--steward-ingress-annotation is %q, but this flag cannot set the issuer. Use "+
 			"--steward-certificate-issuer instead", text)
 	}

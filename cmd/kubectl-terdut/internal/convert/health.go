@@ -1,20 +1,20 @@
 package convert
 
 import (
+	"cmp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/compare"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 )
 
-// These are the operator's defaults for a health check. If they were wrong, the comparison would report it.
+// These are the defaults of Kubernetes for a probe, which apply where the operator has none.
 const (
-	defaultPeriod, defaultCommandPeriod   = 5, 15
-	defaultTimeout, defaultCommandTimeout = 1, 10
-	defaultFailures                       = 3
-	defaultStartupSeconds                 = 600
+	defaultTimeout  = 1
+	defaultFailures = 3
 )
 
 // mainCheck returns the health check of the workload. If the main container has no suitable readiness probe, the probe
@@ -56,7 +56,7 @@ func (d *draft) healthCheck(c *corev1.Container, defaultPort int32, candidates .
 	hasLiveness := addLiveness(check, base, d.original.Probe(c.LivenessProbe))
 	allowed := d.original.StartSeconds(c) - check.InitialDelaySeconds
 	hasLimit := hasLiveness || c != d.main
-	if (hasLimit && allowed > defaultStartupSeconds) || (!hasLimit && base.ChecksSame(d.original.Probe(c.StartupProbe))) {
+	if (hasLimit && allowed > process.DefaultStartupSeconds) || (!hasLimit && base.ChecksSame(d.original.Probe(c.StartupProbe))) {
 		check.StartupSeconds = max(allowed, 1)
 	}
 	if check.Port == defaultPort {
@@ -110,14 +110,11 @@ func addLiveness(check *steward.HealthCheck, base, live *compare.Probe) bool {
 
 // omitDefaults clears the timings that equal the operator's defaults, which are not those of Kubernetes.
 func omitDefaults(check *steward.HealthCheck) {
-	var period, timeout int32 = defaultPeriod, defaultTimeout
-	if check.Command != nil {
-		period, timeout = defaultCommandPeriod, defaultCommandTimeout
-	}
+	period, timeout := process.DefaultTimings(check)
 	if check.PeriodSeconds == period {
 		check.PeriodSeconds = 0
 	}
-	if check.TimeoutSeconds == timeout {
+	if check.TimeoutSeconds == cmp.Or(timeout, defaultTimeout) {
 		check.TimeoutSeconds = 0
 	}
 	if check.FailureThreshold == defaultFailures {

@@ -20,9 +20,8 @@ import (
 )
 
 const (
-	annotationIssuer = "cert-manager.io/cluster-issuer"
-	annotationClass  = "kubernetes.io/ingress.class"
-	maxHostnames     = 16
+	annotationClass = "kubernetes.io/ingress.class"
+	maxHostnames    = 16
 )
 
 var (
@@ -144,9 +143,9 @@ func readIngress(o *unstructured.Unstructured) *published {
 	p, ingress := &published{}, &networkingv1.Ingress{}
 	p.decode(o, ingress)
 	p.IngressClass = cmp.Or(ptr.Deref(ingress.Spec.IngressClassName, ""), ingress.Annotations[annotationClass])
-	p.CertificateIssuer = cmp.Or(ingress.Annotations[annotationIssuer], steward.NoCertificateIssuer)
+	p.CertificateIssuer = cmp.Or(ingress.Annotations[site.AnnotationIssuer], steward.NoCertificateIssuer)
 	p.Annotations = withoutBookkeeping(ingress.Annotations)
-	for _, key := range []string{annotationIssuer, annotationClass, "kubernetes.io/tls-acme"} {
+	for _, key := range []string{site.AnnotationIssuer, annotationClass, "kubernetes.io/tls-acme"} {
 		delete(p.Annotations, key)
 	}
 	for _, key := range slices.Sorted(maps.Keys(p.Annotations)) {

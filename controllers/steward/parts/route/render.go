@@ -12,11 +12,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
-
-const annotationIssuer = "cert-manager.io/cluster-issuer"
 
 // Render returns the Application's HTTPRoute or Ingress, which sends requests to the workload and to each worker that
 // has a path.
@@ -85,7 +84,7 @@ func renderIngress(
 	// The spec already describes an HTTPRoute, so take these settings from the existing Ingress.
 	if d.KindWaits {
 		isSiteDefault = facts.Ingress.Annotations[annotationSiteDefault] == "true"
-		issuer = facts.Ingress.Annotations[annotationIssuer]
+		issuer = facts.Ingress.Annotations[site.AnnotationIssuer]
 	}
 	ingress := route.RenderIngress(config, class).
 		WithAnnotations(siteAnnotations(&snap.Site, class, facts.Ingress)).
@@ -96,7 +95,7 @@ func renderIngress(
 		ingress.WithAnnotations(map[string]string{annotationSiteHadClass: "true"})
 	}
 	if issuer != "" {
-		ingress.WithAnnotations(map[string]string{annotationIssuer: issuer})
+		ingress.WithAnnotations(map[string]string{site.AnnotationIssuer: issuer})
 	}
 	if issuer != "" || hasTLS(app, snap, facts) {
 		ingress.Spec.WithTLS(networkingv1ac.IngressTLS().WithHosts(config.Hostnames...).

@@ -59,7 +59,7 @@ func appliedSiteAnnotations(ingress *networkingv1.Ingress) map[string]string {
 	applied := map[string]string{}
 	for key, value := range ingress.Annotations {
 		_, isOfTeam := ofTeam[key]
-		isOfOperator := key == annotationIssuer || key == apply.HashAnnotation || strings.HasPrefix(key, v1alpha1.Domain+"/")
+		isOfOperator := key == site.AnnotationIssuer || key == apply.HashAnnotation || strings.HasPrefix(key, v1alpha1.Domain+"/")
 		if !isOfTeam && !isOfOperator && apply.Owns(ingress, "metadata", "annotations", key) {
 			applied[key] = value
 		}
