@@ -152,6 +152,11 @@ linters:
           deny:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide, desc: it is a higher layer}
         # The layers of module terdut. The kinds are the top layer: see siblings.
+        terdut-postgres:
+          files: ["**/controllers/terdut/postgres/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/, desc: it is not a lower layer}
         terdut-client:
           files: ["**/controllers/terdut/client/*", "!$test"]
           list-mode: lax

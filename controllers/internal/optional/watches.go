@@ -15,6 +15,10 @@ import (
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 )
 
+// PollInterval is how often a controller checks again while it waits for something that may not be watched, such as an
+// object whose CRD is not installed yet.
+const PollInterval = 30 * time.Second
+
 // forbiddenRetryInterval is how long to wait before trying again to watch a kind after a Forbidden error.
 const forbiddenRetryInterval = 30 * time.Second
 

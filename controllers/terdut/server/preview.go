@@ -9,7 +9,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -17,6 +16,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/postgres"
 )
 
 // Preview computes how the Service, Deployment and HTTPRoute of a TerdutServer would change if the desired TerdutServer
@@ -150,7 +150,7 @@ func (p previewer) assumeSecrets(ctx context.Context, server *v1alpha1.TerdutSer
 // assumeDatabase substitutes a placeholder for a PostgreSQL cluster that the user cannot read. The placeholder is
 // ready, and contains the database and the user that the spec refers to.
 func (p previewer) assumeDatabase(ctx context.Context, server *v1alpha1.TerdutServer) {
-	kind, ref := clusterOf(&server.Spec.Database)
+	kind, ref := postgres.ClusterOf(&server.Spec.Database)
 	if ref == nil {
 		return
 	}
@@ -162,15 +162,5 @@ func (p previewer) assumeDatabase(ctx context.Context, server *v1alpha1.TerdutSe
 	inUse, _ := p.zalandoDatabaseInUse(ctx, server)
 	database := cmp.Or(ref.Database, inUse, "app")
 	user := cmp.Or(ref.User, database)
-	// The placeholder contains the fields of both CloudNativePG and Zalando, so it works for either kind.
-	cluster := &unstructured.Unstructured{Object: map[string]any{
-		"metadata": metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
-		"spec": map[string]any{
-			"databases": map[string]string{database: user},
-			"bootstrap": map[string]cnpgBootstrap{"initdb": {Database: database, Owner: user}},
-		},
-		"status": map[string]any{"PostgresClusterStatus": servingStates[0], "readyInstances": 1},
-	}}
-	cluster.SetGroupVersionKind(kind.GroupVersionKind)
-	p.cluster.Assume(kind.GroupVersionKind, key, cluster)
+	p.cluster.Assume(kind.GroupVersionKind, key, kind.Placeholder(key, database, user))
 }

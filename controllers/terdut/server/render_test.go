@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/postgres"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
@@ -30,7 +31,7 @@ func inputs(t *testing.T, path string) Inputs {
 		Namespace: server.Namespace, Name: server.Name, Spec: server.Spec, Route: server.Spec.Networking.GatewayListener != "",
 		Database: dsnDatabase(&server.Spec.Database),
 	}
-	if _, ref := clusterOf(&server.Spec.Database); ref != nil {
+	if _, ref := postgres.ClusterOf(&server.Spec.Database); ref != nil {
 		cluster := &unstructured.Unstructured{}
 		if err = yaml.Unmarshal(second, cluster); err == nil {
 			in.Database, err = clusterDatabase(cluster, &server.Spec.Database, "")

@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
@@ -66,14 +67,14 @@ func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutSe
 		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonCRDNotInstalled,
 			"spec.networking.gatewayListener requires the Gateway API, which is not installed. Install the Gateway "+
 				"API, or clear the field")
-		e.After = unwatchedPollInterval
+		e.After = optional.PollInterval
 		found.Add(e)
 		return
 	}
 	listener := gatewayListener(server, r.DefaultGateway)
 	if problem := route.NotAccepted(object); problem != "" {
 		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", listener, problem)
-		e.After = unwatchedPollInterval
+		e.After = optional.PollInterval
 		found.Add(e)
 		return
 	}

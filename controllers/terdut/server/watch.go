@@ -29,6 +29,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/postgres"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
@@ -74,7 +75,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 		}
 		return c.Watch(source.Kind[client.Object](mgr.GetCache(), o, servers))
 	})
-	return r.watches.EnsureAll(ctx, route.Kind, cnpg.GroupVersionKind, zalando.GroupVersionKind)
+	return r.watches.EnsureAll(ctx, route.Kind, postgres.CNPG.GroupVersionKind, postgres.Zalando.GroupVersionKind)
 }
 
 // optionalKindsOf returns the third-party kinds that a TerdutServer uses: HTTPRoute and the kind of its PostgreSQL
@@ -83,7 +84,7 @@ func optionalKindsOf(server *v1alpha1.TerdutServer) (used []schema.GroupVersionK
 	if server.Spec.Networking.GatewayListener != "" {
 		used = append(used, route.Kind)
 	}
-	if kind, ref := clusterOf(&server.Spec.Database); ref != nil {
+	if kind, ref := postgres.ClusterOf(&server.Spec.Database); ref != nil {
 		used = append(used, kind.GroupVersionKind)
 	}
 	return used
@@ -114,7 +115,7 @@ func (r *Reconciler) serversOfSecret(ctx context.Context, secret *metav1.Partial
 	// Two kinds of Secret do not appear in any spec, so match them by name: the credentials that Zalando generates for
 	// a database cluster, and the Secret with the operator's own key.
 	for _, server := range r.servers(ctx, client.InNamespace(secret.Namespace)) {
-		if secret.Name == v1alpha1.CredentialsSecretName(server.Name) || strings.HasSuffix(secret.Name, zalandoSecretSuffix) {
+		if secret.Name == v1alpha1.CredentialsSecretName(server.Name) || strings.HasSuffix(secret.Name, postgres.ZalandoSecretSuffix) {
 			requests = append(requests, server)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/postgres"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
@@ -25,7 +26,7 @@ import (
 func readZalandoUser(in *Inputs, secret *corev1.Secret) {
 	const key = "username"
 	user := string(secret.Data[key])
-	if user == "" || !strings.HasSuffix(secret.Name, zalandoSecretSuffix) {
+	if user == "" || !strings.HasSuffix(secret.Name, postgres.ZalandoSecretSuffix) {
 		return
 	}
 	inDSN, _ := cutUser(in.Database.DSN)

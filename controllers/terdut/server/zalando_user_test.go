@@ -12,6 +12,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/postgres"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
@@ -20,7 +21,7 @@ func TestUserOfZalandoComesFromItsSecret(t *testing.T) {
 	const (
 		inDSN      = "postgres://terdut@pg.oncall.svc:5432/terdut?sslmode=require"
 		fromSecret = "postgres://pg.oncall.svc:5432/terdut?sslmode=require"
-		name       = "terdut.pg" + zalandoSecretSuffix
+		name       = "terdut.pg" + postgres.ZalandoSecretSuffix
 	)
 	for title, c := range map[string]struct {
 		user, want string

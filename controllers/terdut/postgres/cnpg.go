@@ -1,4 +1,4 @@
-package server
+package postgres
 
 import (
 	"cmp"
@@ -13,15 +13,16 @@ import (
 
 // +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusters,verbs=get;list;watch
 
-var cnpg = clusterKind{
+// CNPG is the Cluster kind of CloudNativePG.
+var CNPG = Kind{
 	GroupVersionKind: schema.GroupVersionKind{Group: "postgresql.cnpg.io", Version: "v1", Kind: "Cluster"},
 	field:            "spec.database.cnpgClusterRef", operator: "CloudNativePG",
 }
 
 // CloudNativePG names the default Secrets of a Cluster by appending these suffixes to the Cluster's name.
 const (
-	cnpgOwnerSuffix = "-app"
-	cnpgCASuffix    = "-ca"
+	CNPGOwnerSuffix = "-app"
+	CNPGCASuffix    = "-ca"
 )
 
 // cnpgCluster contains the fields of a CloudNativePG Cluster that this package reads.
@@ -62,34 +63,34 @@ type cnpgCertificates struct {
 
 // cnpgLogin returns the connection details for a database in a CloudNativePG Cluster. Unless ref specifies otherwise,
 // it selects the database that the Cluster was bootstrapped with, and logs in as the owner of that database.
-func cnpgLogin(object *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterRef) (login, error) {
+func cnpgLogin(object *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterRef) (Login, error) {
 	name, cluster := object.GetName(), &cnpgCluster{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, cluster); err != nil {
-		return login{}, fmt.Errorf("decode Cluster %s: %w", name, err)
+		return Login{}, fmt.Errorf("decode Cluster %s: %w", name, err)
 	}
 	if cluster.Status.ReadyInstances == 0 {
-		return login{}, databaseProblem(v1alpha1.ReasonClusterNotReady,
+		return Login{}, databaseProblem(v1alpha1.ReasonClusterNotReady,
 			"Cluster %q has no ready instance (phase %q): see kubectl -n %s describe clusters.postgresql.cnpg.io %[1]s",
 			name, cluster.Status.Phase, object.GetNamespace()).AtFirst()
 	}
 	app := cluster.bootstrap()
-	l := login{
-		service: name + "-rw", database: cmp.Or(ref.Database, app.Database), user: cmp.Or(ref.User, app.Owner),
-		passwordSecret: cmp.Or(app.Secret.Name, name+cnpgOwnerSuffix),
-		caSecret:       cmp.Or(cluster.Spec.Certificates.ServerCASecret, cluster.Status.Certificates.ServerCASecret, name+cnpgCASuffix),
+	l := Login{
+		Service: name + "-rw", Database: cmp.Or(ref.Database, app.Database), User: cmp.Or(ref.User, app.Owner),
+		PasswordSecret: cmp.Or(app.Secret.Name, name+CNPGOwnerSuffix),
+		CASecret:       cmp.Or(cluster.Spec.Certificates.ServerCASecret, cluster.Status.Certificates.ServerCASecret, name+CNPGCASuffix),
 	}
-	if l.database == "" || (l.database != app.Database && ref.User == "") {
-		return login{}, databaseProblem(v1alpha1.ReasonDatabaseNotFound,
+	if l.Database == "" || (l.Database != app.Database && ref.User == "") {
+		return Login{}, databaseProblem(v1alpha1.ReasonDatabaseNotFound,
 			"the database and its owner cannot be determined from spec.bootstrap of Cluster %q. Set both database "+
 				"and user in spec.database.cnpgClusterRef", name)
 	}
-	if l.user != app.Owner {
-		l.passwordSecret = cluster.roleSecret(l.user)
+	if l.User != app.Owner {
+		l.PasswordSecret = cluster.roleSecret(l.User)
 	}
-	if l.passwordSecret == "" {
-		return login{}, databaseProblem(v1alpha1.ReasonDatabaseNotFound,
+	if l.PasswordSecret == "" {
+		return Login{}, databaseProblem(v1alpha1.ReasonDatabaseNotFound,
 			"Cluster %q has no role %q with login enabled and a passwordSecret. Add the role to the Cluster's "+
-				"spec.managed.roles, or correct spec.database.cnpgClusterRef.user", name, l.user)
+				"spec.managed.roles, or correct spec.database.cnpgClusterRef.user", name, l.User)
 	}
 	return l, nil
 }

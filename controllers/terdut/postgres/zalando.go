@@ -1,30 +1,26 @@
-package server
+package postgres
 
 import (
 	"cmp"
-	"context"
 	"maps"
-	"net/url"
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
-var zalando = clusterKind{
+// Zalando is the postgresql kind of the Zalando postgres-operator.
+var Zalando = Kind{
 	GroupVersionKind: schema.GroupVersionKind{Group: "acid.zalan.do", Version: "v1", Kind: "postgresql"},
 	field:            "spec.database.postgresClusterRef", operator: "the Zalando postgres-operator",
 }
 
-// zalandoSecretSuffix is the name suffix of the Secrets that the Zalando postgres-operator creates for each database
+// ZalandoSecretSuffix is the name suffix of the Secrets that the Zalando postgres-operator creates for each database
 // user. The full name is {username}.{cluster}.credentials.postgresql.acid.zalan.do.
-const zalandoSecretSuffix = ".credentials.postgresql.acid.zalan.do"
+const ZalandoSecretSuffix = ".credentials.postgresql.acid.zalan.do"
 
 // servingStates lists the states in which a Zalando cluster may be accepting connections. The failed states are
 // included because they do not show whether the database is up. A cluster that has never had a running pod can also be
@@ -38,52 +34,17 @@ func zalandoState(cluster *unstructured.Unstructured) string {
 	return state
 }
 
-// zalandoLogin returns the connection details for a database in a Zalando cluster. inUse is the database that the
-// Deployment currently uses, as returned by zalandoDatabaseInUse.
-func zalandoLogin(cluster *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterRef, inUse string) (login, error) {
+// zalandoLogin returns the connection details for a database in a Zalando cluster.
+func zalandoLogin(cluster *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterRef, inUse string) (Login, error) {
 	name, state := cluster.GetName(), zalandoState(cluster)
 	if !slices.Contains(servingStates, state) {
-		return login{}, databaseProblem(v1alpha1.ReasonClusterNotReady,
+		return Login{}, databaseProblem(v1alpha1.ReasonClusterNotReady,
 			"postgresql %q is not ready (status %q): see kubectl -n %s describe postgresql %[1]s",
 			name, state, cluster.GetNamespace()).AtFirst()
 	}
 	database, user, err := databaseAndUser(cluster, ref, inUse)
-	passwordSecret := strings.ReplaceAll(user, "_", "-") + "." + name + zalandoSecretSuffix
-	return login{service: name, database: database, user: user, passwordSecret: passwordSecret}, err
-}
-
-// zalandoDatabaseInUse returns the name of the database that the server's Deployment currently uses in the Zalando
-// cluster from postgresClusterRef. It returns "" if the spec selects a database explicitly, if there is no Deployment,
-// or if the Deployment connects to a different host.
-//
-// The result keeps the default database stable. Other teams may add databases to the same cluster, so choosing the
-// default again in every reconcile could give a different result.
-func (r reader) zalandoDatabaseInUse(ctx context.Context, server *v1alpha1.TerdutServer) (string, error) {
-	ref := server.Spec.Database.PostgresClusterRef
-	if ref == nil || ref.Database != "" || hasExtraEnv(&server.Spec, wire.EnvDatabaseURL) {
-		return "", nil
-	}
-	// Bypass the cache. A stale Deployment could still show the previous database, and the server would then be moved
-	// back to that database.
-	live := &appsv1.Deployment{}
-	if err := r.live.Get(ctx, client.ObjectKeyFromObject(server), live); err != nil || !mayApply(server, live) {
-		return "", client.IgnoreNotFound(err)
-	}
-	return databaseOn(ref.Name, server.Namespace, liveVariable(live, wire.EnvDatabaseURL).Value), nil
-}
-
-// databaseOn returns the database name from a DSN if the DSN's host is the given Service. It accepts every form of the
-// Service's DNS name that resolves from within the namespace. For any other host, it returns "".
-func databaseOn(service, namespace, dsn string) string {
-	parsed, err := url.Parse(dsn)
-	if err != nil {
-		return ""
-	}
-	host, qualified := parsed.Hostname(), service+"."+namespace
-	if host != service && host != qualified && !strings.HasPrefix(host+".", qualified+".svc.") {
-		return ""
-	}
-	return strings.TrimPrefix(parsed.Path, "/")
+	passwordSecret := strings.ReplaceAll(user, "_", "-") + "." + name + ZalandoSecretSuffix
+	return Login{Service: name, Database: database, User: user, PasswordSecret: passwordSecret}, err
 }
 
 // databaseAndUser returns the database and user to use in a Zalando cluster. If ref does not specify a database, the

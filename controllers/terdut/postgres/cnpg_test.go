@@ -1,4 +1,4 @@
-package server
+package postgres
 
 import (
 	"errors"
@@ -17,13 +17,13 @@ func TestCNPGLogin(t *testing.T) {
 	for name, c := range map[string]struct {
 		spec, database, user string
 		// want is empty if the lookup must fail with DatabaseNotFound.
-		want login
+		want Login
 	}{
-		"defaults":         {want: login{"pg-rw", "app", "app", "pg-app", "pg-ca"}},
-		"initdb":           {spec: "bootstrap: {initdb: {database: d}}", want: login{"pg-rw", "d", "d", "pg-app", "pg-ca"}},
-		"own Secrets":      {spec: "bootstrap: {initdb: {owner: o, secret: {name: s}}}, certificates: {serverCASecret: ca}", want: login{"pg-rw", "app", "o", "s", "ca"}},
-		"recovered":        {spec: "bootstrap: {recovery: {database: d, owner: o}}", want: login{"pg-rw", "d", "o", "pg-app", "pg-ca"}},
-		"managed role":     {spec: roles, database: "d", user: "pager", want: login{"pg-rw", "d", "pager", "role", "pg-ca"}},
+		"defaults":         {want: Login{"pg-rw", "app", "app", "pg-app", "pg-ca"}},
+		"initdb":           {spec: "bootstrap: {initdb: {database: d}}", want: Login{"pg-rw", "d", "d", "pg-app", "pg-ca"}},
+		"own Secrets":      {spec: "bootstrap: {initdb: {owner: o, secret: {name: s}}}, certificates: {serverCASecret: ca}", want: Login{"pg-rw", "app", "o", "s", "ca"}},
+		"recovered":        {spec: "bootstrap: {recovery: {database: d, owner: o}}", want: Login{"pg-rw", "d", "o", "pg-app", "pg-ca"}},
+		"managed role":     {spec: roles, database: "d", user: "pager", want: Login{"pg-rw", "d", "pager", "role", "pg-ca"}},
 		"copied":           {spec: "bootstrap: {pg_basebackup: {source: other}}"},
 		"imported":         {spec: "bootstrap: {initdb: {import: {type: monolith}}}"},
 		"unknown owner":    {database: "d"},
@@ -39,7 +39,7 @@ func TestCNPGLogin(t *testing.T) {
 		got, err := cnpgLogin(cluster, &v1alpha1.DatabaseClusterRef{Database: c.database, User: c.user})
 		var known *status.Error
 		notFound := errors.As(err, &known) && known.Reason == v1alpha1.ReasonDatabaseNotFound
-		if got != c.want || notFound != (c.want == login{}) {
+		if got != c.want || notFound != (c.want == Login{}) {
 			t.Errorf("%s: got %+v, %v, want %+v", name, got, err, c.want)
 		}
 	}
