@@ -19,10 +19,23 @@ type Hashed struct {
 	Uses       []spec.Use
 }
 
-// WithSecretsOnly returns h, followed by a copy that omits the values of ConfigMaps.
-func (h Hashed) WithSecretsOnly() []Hashed {
-	secrets := slices.DeleteFunc(slices.Clone(h.Uses), func(use spec.Use) bool { return use.Kind != kinds.Secret })
-	return []Hashed{h, {Deployment: h.Deployment, Uses: secrets}}
+// HashWithSecrets is like [Reader.HashValues], but also hashes each list without the values of ConfigMaps.
+func (reader *Reader) HashWithSecrets(
+	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, lists []Hashed,
+) (hashes []Hashes, err error) {
+	var pairs []Hashed
+	for _, h := range lists {
+		secrets := slices.DeleteFunc(slices.Clone(h.Uses), func(use spec.Use) bool { return use.Kind != kinds.Secret })
+		pairs = append(pairs, h, Hashed{Deployment: h.Deployment, Uses: secrets})
+	}
+	sums, err := reader.HashValues(ctx, app, snap, pairs...)
+	if err != nil {
+		return nil, err
+	}
+	for pair := range slices.Chunk(sums, 2) {
+		hashes = append(hashes, Hashes{All: pair[0], Secrets: pair[1]})
+	}
+	return hashes, nil
 }
 
 // pendingHash is a hash that is being computed.

@@ -33,6 +33,8 @@ func settle(
 ) (end *live.Snapshot, children []child.Child, held sets.Set[kinds.Ref]) {
 	end = new(*snap)
 	end.Settled = true
+	end.UnusableClaims = maps.Clone(end.UnusableClaims)
+	maps.DeleteFunc(end.UnusableClaims, func(name string, _ live.UnusableClaim) bool { return unknown(kinds.Claim.Named(name)) })
 	assumeKeys(app, end, facts, unknown)
 	end.Processes = maps.Clone(end.Processes)
 	for _, p := range spec.Processes(app) {
@@ -67,7 +69,7 @@ func settle(
 // entries of objects whose content is unknown, and of Secrets that this operator or a data service's operator will
 // create.
 func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *application.Facts, unknown func(kinds.Ref) bool) {
-	uses := append(spec.CacheUses(app), rollout.EarlierUses(app, end)...)
+	uses := append(spec.CacheUses(app), rollout.HeldUses(app, end)...)
 	for _, p := range spec.Processes(app) {
 		uses = append(uses, p.Uses()...)
 	}
