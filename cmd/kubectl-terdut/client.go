@@ -5,13 +5,16 @@ import (
 
 	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/discovery"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/charts"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
@@ -48,8 +51,17 @@ func (p *plugin) createClient(config clientcmd.ClientConfig) error {
 	}
 	p.waitFor(access.Host)
 	p.access = access
+	tolerant := decode.Config(access, scheme, logr.Discard())
 	// Strict field validation makes the API server reject unknown and duplicate fields.
 	options := client.Options{Scheme: scheme, FieldOwner: fieldManager, FieldValidation: "Strict"}
-	p.api, err = client.New(decode.Config(access, scheme, logr.Discard()), options)
+	if options.HTTPClient, err = rest.HTTPClientFor(tolerant); err != nil {
+		return err
+	}
+	kinds, err := discovery.NewDiscoveryClientForConfigAndClient(tolerant, options.HTTPClient)
+	if err != nil {
+		return err
+	}
+	options.Mapper = resource.NewMapper(kinds)
+	p.api, err = client.New(tolerant, options)
 	return err
 }

@@ -309,7 +309,7 @@ func explain(err error) string {
 	case strings.HasPrefix(text, "context "):
 		return text + ": see kubectl config get-contexts"
 	case meta.IsNoMatchError(err):
-		_, missing, _ := strings.Cut(strings.TrimSuffix(text, ", Resource="), "no matches for ")
+		_, missing, _ := strings.Cut(text, "no matches for ")
 		return "the cluster does not recognize " + missing + ". Check apiVersion, kind and --context, and that the operator is " +
 			"installed"
 	case apierrors.IsUnauthorized(err):

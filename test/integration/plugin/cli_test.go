@@ -74,7 +74,7 @@ func TestErrors(t *testing.T) {
 		{manifest("a: b: c"), "", "document 1 of the manifest: "},
 		{manifest("kind: TerdutServer"), "", "document 1 of the manifest lacks apiVersion, kind or metadata.name"},
 		{manifest(strings.ReplaceAll(server, "Server", "Sever")), "", `the cluster does not recognize kind "TerdutSever" in version "terdut.ryuvia.com/v1alpha1". Check apiVersion, kind`},
-		{manifest(strings.ReplaceAll(server, "v1alpha1", "v9") + "spec: {}"), "", "the cluster does not recognize terdut.ryuvia.com/v9. Check apiVersion, kind"},
+		{manifest(strings.ReplaceAll(server, "v1alpha1", "v9") + "spec: {}"), "", `the cluster does not recognize kind "TerdutServer" in version "terdut.ryuvia.com/v9". Check apiVersion, kind`},
 		{manifest(strings.ReplaceAll(server, "PLATFORM", "nosuch") + "spec: {database: {dsn: 'postgres://db/a'}}"), "", `namespaces "nosuch" not found`},
 		{"export --url http://127.0.0.1:1 --server terdut", "TERDUT_API_KEY=a", "connection refused: check --url and TERDUT_API_KEY"},
 		{"export --url http://127.0.0.1:1 --server terdut", "", "set TERDUT_API_KEY to the API key of an administrator"},
