@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 	"golang.org/x/mod/semver"
 	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
@@ -42,10 +43,15 @@ type Operator struct {
 	SELinux bool
 }
 
-// List returns the operator's Deployments in all namespaces.
+// List returns the operator's Deployments in all namespaces. It does not download the Deployments that the operator has
+// created.
 func List(ctx context.Context, c client.Reader) ([]Operator, error) {
+	selector, err := labels.Parse(v1alpha1.LabelName + "," + v1alpha1.LabelManagedBy + "!=" + v1alpha1.ManagedBy)
+	if err != nil {
+		return nil, err
+	}
 	list := &appsv1.DeploymentList{}
-	err := c.List(ctx, list, client.HasLabels{v1alpha1.LabelName})
+	err = c.List(ctx, list, client.MatchingLabelsSelector{Selector: selector})
 	return Among(list.Items), err
 }
 
@@ -62,10 +68,10 @@ func Among(deployments []appsv1.Deployment) []Operator {
 
 // isOperator reports whether a Deployment with the given labels runs the operator. Operator versions up to 0.3 do not
 // set [Label]. They are recognized by their name label, or by their chart label if nameOverride is used.
-func isOperator(labels map[string]string) bool {
-	return labels[Label] != "" ||
-		strings.HasPrefix(labels[v1alpha1.LabelName], v1alpha1.ManagedBy) ||
-		strings.HasPrefix(labels["helm.sh/chart"], v1alpha1.ManagedBy)
+func isOperator(set labels.Set) bool {
+	return set[Label] != "" ||
+		strings.HasPrefix(set[v1alpha1.LabelName], v1alpha1.ManagedBy) ||
+		strings.HasPrefix(set["helm.sh/chart"], v1alpha1.ManagedBy)
 }
 
 // New returns the Operator for a Deployment, with the settings parsed from the arguments of its container.
