@@ -63,7 +63,7 @@ func (p *plugin) completeKinds(kinds ...*resource.Kind) cobra.CompletionFunc {
 		c, namespace, err := p.connect()
 		var all []*resource.Resource
 		if err == nil {
-			all, _, err = resource.List(cmd.Context(), c, namespace)
+			all, _, err = resource.List(cmd.Context(), c, namespace, kinds)
 		}
 		if err != nil {
 			return nil, cobra.ShellCompDirectiveError
@@ -72,16 +72,13 @@ func (p *plugin) completeKinds(kinds ...*resource.Kind) cobra.CompletionFunc {
 	}
 }
 
-// matchingResources returns the completions for the text typed so far: at most one spelling for each resource of the
-// given kinds.
+// matchingResources returns the completions for the text typed so far: at most one spelling for each resource. The
+// kinds are those that the command accepts.
 func matchingResources(all []*resource.Resource, kinds []*resource.Kind, typed string) []string {
 	matches := func(spelling string) bool { return strings.HasPrefix(spelling, typed) }
 	var proposals, bareNames []string
 	for _, r := range all {
 		k := resource.KindOf(r.Kind)
-		if !slices.Contains(kinds, k) {
-			continue
-		}
 		spellings := []string{strings.ToLower(k.Kind) + "/" + r.Name, k.Short + "/" + r.Name}
 		if k == resource.Application && matches(r.Name) {
 			spellings = append(spellings, r.Name)

@@ -110,7 +110,7 @@ func (s *cluster) waits(r *resource.Resource, reason string) bool {
 	if reason != v1alpha1.ReasonWaitingForServer && reason != v1alpha1.ReasonWaitingForTeam {
 		return false
 	}
-	return slices.ContainsFunc(s.resources, func(o *resource.Resource) bool { return o.Key() == r.Parent() })
+	return s.keys.Has(r.Parent())
 }
 
 // fill replaces the placeholders in a command, such as NS, KIND and NAME, with the values for the given resource.
@@ -132,9 +132,7 @@ func (s *cluster) unreported(r *resource.Resource) []Finding {
 			out = append(out, Finding{r.Key(), problem, fill(command, r)})
 		}
 	}
-	has := func(k *resource.Kind) bool {
-		return slices.ContainsFunc(s.resources, func(o *resource.Resource) bool { return o.Is(k) && o.Parent() == r.Key() })
-	}
+	has := func(k *resource.Kind) bool { return s.childKinds.Has(childKind{r.Key(), k.Kind}) }
 	check(r.Awaits(resource.Rotate), "a key rotation was requested, but the operator has not created the new key "+
 		"yet. The old key still works", describe)
 	switch {

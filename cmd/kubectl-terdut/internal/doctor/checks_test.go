@@ -35,7 +35,8 @@ func TestSelects(t *testing.T) {
 // is waiting for a broken parent, the finding is reported on the parent instead.
 func TestReported(t *testing.T) {
 	team := &resource.Resource{Kind: "TerdutTeam", Namespace: "payments", Name: "payments", Object: clustertest.Parse(t, "{}")}
-	s := &cluster{resources: []*resource.Resource{team}}
+	s := &cluster{}
+	s.addResources(team)
 	for reason, command := range map[string]string{
 		"":               "kubectl get deployments -A -l terdut.ryuvia.com/module   # for the platform team", // no condition at all
 		"Progressing":    "",

@@ -69,10 +69,15 @@ func (s *cluster) findUsers(ctx context.Context, c client.Reader, d *retainedDat
 	if len(d.users) > 0 {
 		return nil
 	}
-	deployments := &appsv1.DeploymentList{}
-	err := c.List(ctx, deployments, client.InNamespace(namespace))
+	deployments := &s.deployments
+	var err error
+	if s.isForbidden("Deployment") {
+		deployments = &appsv1.DeploymentList{}
+		err = c.List(ctx, deployments, client.InNamespace(namespace))
+	}
 	for i := range deployments.Items {
-		if o := &deployments.Items[i]; slices.Contains(spec.SourcesOfPod(&o.Spec.Template.Spec), d.secret()) {
+		o := &deployments.Items[i]
+		if o.Namespace == namespace && slices.Contains(spec.SourcesOfPod(&o.Spec.Template.Spec), d.secret()) {
 			d.users = append(d.users, "Deployment "+o.Name)
 		}
 	}
@@ -114,8 +119,7 @@ func (s *cluster) unmanaged() []Finding {
 func (s *cluster) howToManage(d retainedDatabase) string {
 	owner := spec.Provider(d.secret().Name)
 	key := resource.Key(resource.Application.Kind, d.cluster.GetNamespace(), owner)
-	ownerExists := slices.ContainsFunc(s.resources, func(r *resource.Resource) bool { return r.Key() == key })
-	if ownerExists || s.isForbidden(resource.Application.Kind) {
+	if s.keys.Has(key) || s.isForbidden(resource.Application.Kind) {
 		return ""
 	}
 	return ". To restore the alerts, apply the manifest of Application " + owner + " again"

@@ -14,11 +14,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/parallel"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
@@ -29,14 +31,19 @@ type cluster struct {
 	// discovery is used to find out which kinds the cluster serves. It requires no special permissions.
 	discovery meta.RESTMapper
 	// hasCRDs is true if at least one of the operator's CRDs is installed.
-	hasCRDs   bool
-	resources []*resource.Resource
+	hasCRDs bool
+	// resources holds the custom resources, and keys and childKinds index them. Use addResources to add to them.
+	resources  []*resource.Resource
+	keys       sets.Set[string]
+	childKinds sets.Set[childKind]
 	// others holds the objects of built-in and third-party kinds, by kind. It has no entry for a kind that is not
 	// installed, or that the user has no permission to list.
 	others map[string][]unstructured.Unstructured
 	// crds holds the metadata of all CRDs in the cluster.
 	crds      metav1.PartialObjectMetadataList
 	operators []operators.Operator
+	// deployments holds the Deployments of the whole cluster. It is empty if the user has no permission to list them.
+	deployments appsv1.DeploymentList
 	// images contains the images of all Deployments and StatefulSets. The value for an image is true if at least one
 	// Deployment or StatefulSet with that image has an available pod.
 	images map[string]bool
@@ -46,6 +53,20 @@ type cluster struct {
 	hasBottlerocket bool
 	// forbidden lists the kinds and objects that the user has no permission to read.
 	forbidden []string
+}
+
+// childKind records that the resource with the key parent has a child of a kind.
+type childKind struct{ parent, kind string }
+
+func (s *cluster) addResources(all ...*resource.Resource) {
+	if s.keys == nil {
+		s.keys, s.childKinds = sets.New[string](), sets.New[childKind]()
+	}
+	for _, r := range all {
+		s.resources = append(s.resources, r)
+		s.keys.Insert(r.Key())
+		s.childKinds.Insert(childKind{r.Parent(), r.Kind})
+	}
 }
 
 func (s *cluster) isForbidden(kind string) bool { return slices.Contains(s.forbidden, kind) }
@@ -59,6 +80,16 @@ const (
 	// children limits the list to the checked namespace, and to objects that the operator has created.
 	children
 )
+
+func (s scope) options(namespace string) (options []client.ListOption) {
+	if s != everywhere {
+		options = append(options, client.InNamespace(namespace))
+	}
+	if s == children {
+		options = append(options, client.MatchingLabels{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy})
+	}
+	return options
+}
 
 // otherKinds lists the built-in and third-party kinds that doctor reads.
 var otherKinds = []struct {
@@ -83,29 +114,69 @@ var otherKinds = []struct {
 
 // observe reads all cluster state that the checks need.
 func observe(ctx context.Context, c client.Client, namespace string) (*cluster, error) {
-	resources, forbidden, err := resource.List(ctx, c, namespace)
-	if err != nil && !errors.Is(err, resource.ErrNotInstalled) {
-		return nil, err
-	}
-	s := &cluster{namespace: namespace, discovery: c.RESTMapper(), hasCRDs: err == nil, resources: resources, forbidden: forbidden}
-	if err = s.readOthers(ctx, c); err != nil {
+	s := &cluster{namespace: namespace, discovery: c.RESTMapper()}
+	if err := s.readLists(ctx, c); err != nil {
 		return nil, err
 	}
 	isChecked := func(o unstructured.Unstructured) bool { return o.GetName() == namespace }
 	if all, known := s.others["Namespace"]; known && namespace != "" && !slices.ContainsFunc(all, isChecked) {
 		return nil, fmt.Errorf("namespace %s does not exist: check --namespace and --context", namespace)
 	}
+	return s, errors.Join(s.addApp(ctx, c), s.addServers(ctx, c), s.readNodes(ctx, c), s.readRetained(ctx, c))
+}
+
+// readLists concurrently reads the lists that do not depend on each other.
+func (s *cluster) readLists(ctx context.Context, c client.Client) error {
+	type list struct {
+		kind string
+		read func() error
+	}
+	var lists []list
+	others := make([][]unstructured.Unstructured, len(otherKinds))
+	for i, k := range otherKinds {
+		lists = append(lists, list{k.kind, func() (err error) {
+			others[i], err = resource.Read(ctx, c, schema.FromAPIVersionAndKind(k.apiVersion, k.kind), k.scope.options(s.namespace)...)
+			return err
+		}})
+	}
 	s.crds.SetGroupVersionKind(schema.FromAPIVersionAndKind("apiextensions.k8s.io/v1", "CustomResourceDefinitionList"))
-	err = s.tolerate("CustomResourceDefinition", c.List(ctx, &s.crds))
-	// readNodes uses the operators that readWorkloads finds, so it must run afterwards.
-	return s, errors.Join(
-		err,
-		s.readWorkloads(ctx, c),
-		s.addApp(ctx, c),
-		s.addServers(ctx, c),
-		s.readNodes(ctx, c),
-		s.readRetained(ctx, c),
+	statefulSets := &appsv1.StatefulSetList{}
+	lists = append(lists,
+		list{"CustomResourceDefinition", func() error { return c.List(ctx, &s.crds) }},
+		list{"Deployment", func() error { return c.List(ctx, &s.deployments) }},
+		list{"StatefulSet", func() error { return c.List(ctx, statefulSets) }},
 	)
+	var errs []error
+	err := parallel.Do(func() error { return s.readResources(ctx, c) }, func() (err error) {
+		errs, err = parallel.Map(lists, func(l list) (outcome, _ error) { return l.read(), nil })
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	// Evaluate the results in a fixed order, which is also the order of the forbidden kinds in the output.
+	s.others = map[string][]unstructured.Unstructured{}
+	for i, l := range lists {
+		if err = s.tolerate(l.kind, errs[i]); err != nil {
+			return err
+		}
+		if i < len(others) && errs[i] == nil {
+			s.others[l.kind] = others[i]
+		}
+	}
+	s.inspectWorkloads(s.deployments.Items, statefulSets.Items)
+	return nil
+}
+
+func (s *cluster) readResources(ctx context.Context, c client.Client) error {
+	all, forbidden, err := resource.List(ctx, c, s.namespace, resource.Kinds)
+	s.addResources(all...)
+	s.forbidden = forbidden
+	s.hasCRDs = err == nil
+	if errors.Is(err, resource.ErrNotInstalled) {
+		return nil
+	}
+	return err
 }
 
 // tolerate filters the error from reading a kind. It returns nil if the kind is not installed or the user has no
@@ -122,47 +193,22 @@ func (s *cluster) tolerate(kind string, err error) error {
 	return nil
 }
 
-func (s *cluster) readOthers(ctx context.Context, c client.Reader) error {
-	s.others = map[string][]unstructured.Unstructured{}
-	for _, k := range otherKinds {
-		var options []client.ListOption
-		if k.scope != everywhere {
-			options = append(options, client.InNamespace(s.namespace))
-		}
-		if k.scope == children {
-			options = append(options, client.MatchingLabels{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy})
-		}
-		objects, err := resource.Read(ctx, c, schema.FromAPIVersionAndKind(k.apiVersion, k.kind), options...)
-		if err == nil {
-			s.others[k.kind] = objects
-		}
-		if err = s.tolerate(k.kind, err); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// readWorkloads lists all Deployments and StatefulSets, to find the operators and the images in use. Dependencies are
-// recognized by their image, because their labels depend on how they were installed.
-func (s *cluster) readWorkloads(ctx context.Context, c client.Reader) error {
-	deployments := &appsv1.DeploymentList{}
-	statefulSets := &appsv1.StatefulSetList{}
-	err := errors.Join(s.tolerate("Deployment", c.List(ctx, deployments)), s.tolerate("StatefulSet", c.List(ctx, statefulSets)))
-	s.operators = operators.Among(deployments.Items)
+// inspectWorkloads finds the operators and the images in use. Dependencies are recognized by their image, because their
+// labels depend on how they were installed.
+func (s *cluster) inspectWorkloads(deployments []appsv1.Deployment, statefulSets []appsv1.StatefulSet) {
+	s.operators = operators.Among(deployments)
 	s.images = map[string]bool{}
 	add := func(pod *corev1.PodSpec, available int32) {
 		for i := range pod.Containers {
 			s.images[pod.Containers[i].Image] = s.images[pod.Containers[i].Image] || available > 0
 		}
 	}
-	for i := range deployments.Items {
-		add(&deployments.Items[i].Spec.Template.Spec, deployments.Items[i].Status.AvailableReplicas)
+	for i := range deployments {
+		add(&deployments[i].Spec.Template.Spec, deployments[i].Status.AvailableReplicas)
 	}
-	for i := range statefulSets.Items {
-		add(&statefulSets.Items[i].Spec.Template.Spec, statefulSets.Items[i].Status.AvailableReplicas)
+	for i := range statefulSets {
+		add(&statefulSets[i].Spec.Template.Spec, statefulSets[i].Status.AvailableReplicas)
 	}
-	return err
 }
 
 // addApp reads the App that owns the checked namespace, if that namespace is a sandbox.
@@ -176,15 +222,12 @@ func (s *cluster) addApp(ctx context.Context, c client.Reader) error {
 
 // addServers reads the TerdutServers in other namespaces that the checked teams refer to.
 func (s *cluster) addServers(ctx context.Context, c client.Reader) error {
-	seen := map[string]bool{}
-	for _, r := range s.resources {
-		seen[r.Key()] = true
-	}
+	seen := s.keys.Clone()
 	for _, team := range slices.Clone(s.resources) {
-		if !team.Is(resource.Team) || seen[team.Parent()] {
+		if !team.Is(resource.Team) || seen.Has(team.Parent()) {
 			continue
 		}
-		seen[team.Parent()] = true
+		seen.Insert(team.Parent())
 		if err := s.add(ctx, c, resource.ServerOf(team.Object), team.Parent()); err != nil {
 			return err
 		}
@@ -197,7 +240,7 @@ func (s *cluster) addServers(ctx context.Context, c client.Reader) error {
 func (s *cluster) add(ctx context.Context, c client.Reader, identity *unstructured.Unstructured, name string) error {
 	r, err := resource.Get(ctx, c, identity)
 	if err == nil {
-		s.resources = append(s.resources, r)
+		s.addResources(r)
 	}
 	return s.tolerate(name, client.IgnoreNotFound(err))
 }

@@ -5,12 +5,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/parallel"
 )
 
 // ErrNotInstalled is returned if the cluster has none of the operator's CRDs installed.
@@ -39,18 +42,24 @@ func (k *Kind) List(ctx context.Context, c client.Reader, namespace string) ([]*
 	return out, err
 }
 
-// List returns the operator's custom resources in a namespace, or in the whole cluster if namespace is "". Apps are
+// List returns the resources of the given kinds in a namespace, or in the whole cluster if namespace is "". Apps are
 // cluster-scoped, so they are included only in the second case. List also returns the kinds that the user has no
-// permission to list. It returns an error if all installed kinds are forbidden, and [ErrNotInstalled] if none of the
-// operator's CRDs is installed.
-func List(ctx context.Context, c client.Client, namespace string) (all []*Resource, forbidden []string, _ error) {
+// permission to list. It returns an error if all installed kinds are forbidden, and [ErrNotInstalled] if neither these
+// kinds nor Apps are installed.
+func List(ctx context.Context, c client.Client, namespace string, kinds []*Kind) (all []*Resource, forbidden []string, _ error) {
+	type result struct {
+		found []*Resource
+		err   error
+	}
+	kinds = slices.DeleteFunc(slices.Clone(kinds), func(k *Kind) bool { return k == App && namespace != "" })
+	results, _ := parallel.Map(kinds, func(k *Kind) (result, error) {
+		found, err := k.List(ctx, c, namespace)
+		return result{found, err}, nil
+	})
 	var forbiddenErr error
 	hasRead := false
-	for _, k := range Kinds {
-		if k == App && namespace != "" {
-			continue
-		}
-		found, err := k.List(ctx, c, namespace)
+	for i, k := range kinds {
+		found, err := results[i].found, results[i].err
 		if meta.IsNoMatchError(err) {
 			continue // the CRD is not installed
 		}

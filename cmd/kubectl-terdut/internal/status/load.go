@@ -13,13 +13,16 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/parallel"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
@@ -131,7 +134,10 @@ func Load(ctx context.Context, c client.Client, s Selection) (*Report, error) {
 	report := &Report{Roots: all, detailed: true}
 	switch one := all[0]; {
 	case one.Is(resource.Application):
-		err = errors.Join(report.readPods(ctx, c, one), report.readDatabase(ctx, c, one))
+		err = parallel.Do(
+			func() error { return report.readPods(ctx, c, one) },
+			func() error { return report.readDatabase(ctx, c, one) },
+		)
 	case one.Is(resource.Server), one.Is(resource.Team):
 		err = report.readChildren(ctx, c, one)
 	}
@@ -148,7 +154,7 @@ func (s Selection) read(ctx context.Context, c client.Client) (all []*resource.R
 	case s.Kind != nil:
 		all, err = s.Kind.List(ctx, c, s.Namespace)
 	default:
-		all, forbidden, err = resource.List(ctx, c, s.Namespace)
+		all, forbidden, err = resource.List(ctx, c, s.Namespace, resource.Kinds)
 	}
 	return slices.DeleteFunc(all, s.excludes), forbidden, err
 }
@@ -168,7 +174,15 @@ func (s Selection) excludes(r *resource.Resource) bool {
 // Applications take precedence, because the alert source of an Application has the same name, and its team often does
 // too.
 func (s Selection) readNamed(ctx context.Context, c client.Client) ([]*resource.Resource, []string, error) {
-	all, forbidden, err := resource.List(ctx, c, s.Namespace)
+	if s.Namespace != "" {
+		switch app, err := resource.Get(ctx, c, resource.Application.Object(s.Namespace, s.Name)); {
+		case err == nil && !s.excludes(app):
+			return []*resource.Resource{app}, nil, nil
+		case client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) && !meta.IsNoMatchError(err):
+			return nil, nil, err
+		}
+	}
+	all, forbidden, err := resource.List(ctx, c, s.Namespace, resource.Kinds)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -187,17 +201,17 @@ func (s Selection) readNamed(ctx context.Context, c client.Client) ([]*resource.
 }
 
 func getAll(ctx context.Context, c client.Reader, identities []*unstructured.Unstructured) ([]*resource.Resource, error) {
-	var all []*resource.Resource
-	for _, identity := range identities {
-		r, err := resource.Get(ctx, c, identity)
-		if err != nil {
-			return nil, err
-		}
-		if !slices.ContainsFunc(all, func(other *resource.Resource) bool { return other.Key() == r.Key() }) {
-			all = append(all, r)
-		}
-	}
-	return all, nil
+	seen := sets.New[string]()
+	identities = slices.DeleteFunc(slices.Clone(identities), func(o *unstructured.Unstructured) bool {
+		key := resource.Key(o.GetKind(), o.GetNamespace(), o.GetName())
+		isRepeated := seen.Has(key)
+		seen.Insert(key)
+		return isRepeated
+	})
+	reader := resource.Prefetch(ctx, c, identities)
+	return parallel.Map(identities, func(o *unstructured.Unstructured) (*resource.Resource, error) {
+		return resource.Get(ctx, reader, o)
+	})
 }
 
 // readChildren reads the resources that belong to a TerdutServer or TerdutTeam, and sets them as its Children. For a
@@ -207,8 +221,9 @@ func (r *Report) readChildren(ctx context.Context, c client.Client, parent *reso
 	if parent.Is(resource.Server) {
 		namespaces = []string{"", parent.Namespace}
 	}
+	onCallKinds := []*resource.Kind{resource.Server, resource.Team, resource.Rule, resource.Switch, resource.Source}
 	for _, namespace := range namespaces {
-		all, _, err := resource.List(ctx, c, namespace)
+		all, _, err := resource.List(ctx, c, namespace, onCallKinds)
 		if err != nil && !apierrors.IsForbidden(err) {
 			return err
 		}

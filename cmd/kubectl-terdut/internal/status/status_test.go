@@ -145,6 +145,9 @@ type history struct {
 }
 
 func (h *history) Get(ctx context.Context, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+	if o.GetObjectKind().GroupVersionKind() != resource.Application.GroupVersionKind {
+		return h.Cluster.Get(ctx, key, o)
+	}
 	state := h.states[0]
 	if len(h.states) > 1 {
 		h.states = h.states[1:]

@@ -5,35 +5,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restart"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Interval is the time between two polls of the cluster while a command waits or watches.
 const Interval = time.Second
-
-// restartReads is the number of polls for which `status --wait` keeps checking an Application that is ready and uses a
-// ConfigMap. If the ConfigMap has just changed, the resulting restart appears in the status within this many polls.
-const restartReads = int((process.ConfigMapDelay + 3*time.Second) / Interval)
-
-// recentChange limits which database restarts `status --wait` waits for. A restart is awaited only if the database was
-// changed at most this long before the wait began. This prevents an old change from blocking the wait for a later
-// release.
-const recentChange = 5 * time.Minute
 
 // Waiter polls the cluster until resources reach a state. All fields are required.
 type Waiter struct {
@@ -48,12 +32,13 @@ type Waiter struct {
 // succeeded.
 func (w Waiter) UntilReady(ctx context.Context, s Selection) (*Report, error) {
 	var last *Report
-	readsLeft := restartReads
 	// With a short timeout, do not wait for possible restarts, because the wait could then time out although everything
 	// is ready.
-	awaitsRestarts := w.Timeout > time.Duration(restartReads+2)*w.Interval
-	since := time.Now().Add(-recentChange)
+	awaitsRestarts := w.Timeout > restartDelay+2*w.Interval
+	began := time.Now()
 	err := w.Poll(ctx, func(ctx context.Context) (string, error) {
+		// Decide this before reading, so that the wait does not end on a report that is older than the delay.
+		isEarly := time.Since(began) < restartDelay
 		report, err := Load(ctx, w.Client, s)
 		// Do not retry if the first read fails, because the user may have selected the wrong cluster.
 		if err != nil && last == nil {
@@ -64,14 +49,16 @@ func (w Waiter) UntilReady(ctx context.Context, s Selection) (*Report, error) {
 		}
 		last = report
 		awaited, err := report.awaited()
-		readsLeft--
 		if awaited != "" || err != nil || !awaitsRestarts {
 			return awaited, err
 		}
-		if awaited = report.awaitedRestart(); awaited != "" && readsLeft >= 0 {
-			return awaited, nil
+		apps := report.runningApplications()
+		if isEarly {
+			if awaited = awaitedRestart(ctx, w.Client, apps); awaited != "" {
+				return awaited, nil
+			}
 		}
-		return report.awaitedDatabase(ctx, w.Client, since)
+		return awaitedDatabase(ctx, w.Client, apps, began.Add(-recentChange))
 	})
 	return last, err
 }
@@ -195,42 +182,6 @@ func (r *Report) awaited() (string, error) {
 		return fmt.Sprintf("%d of %d are ready; %s", ready, len(all), first), nil
 	}
 	return first, nil
-}
-
-// awaitedRestart returns a progress message for the first Application that uses a ConfigMap and is not suspended. It
-// returns "" if there is none. If that ConfigMap has just changed, the Application is about to restart, but its status
-// does not show this until the restart begins.
-func (r *Report) awaitedRestart() string {
-	for _, o := range resource.Flatten(r.Roots) {
-		app := &steward.Application{}
-		if !o.Is(resource.Application) || decode.Into(o.Object, app) != nil || app.Spec.Suspended {
-			continue
-		}
-		if slices.ContainsFunc(spec.Sources(app), func(source kinds.Ref) bool { return source.Kind == kinds.ConfigMap }) {
-			return o.Key() + ": ready; waiting briefly in case a ConfigMap change restarts the pods"
-		}
-	}
-	return ""
-}
-
-// awaitedDatabase returns a progress message for the first Application whose database is restarting, or may be about to
-// restart, because of a change applied after the given time. It returns "" if there is none. It skips databases that
-// the user cannot read.
-func (r *Report) awaitedDatabase(ctx context.Context, c client.Reader, since time.Time) (string, error) {
-	for _, o := range resource.Flatten(r.Roots) {
-		app := &steward.Application{}
-		if !o.Is(resource.Application) || decode.Into(o.Object, app) != nil {
-			continue
-		}
-		pending, err := restart.Find(ctx, c, app, spec.Database(app), since, time.Now())
-		switch {
-		case err != nil && IsTransient(err):
-			return "", err
-		case pending != nil:
-			return o.Key() + ": " + pending.State, nil
-		}
-	}
-	return "", nil
 }
 
 func describeReady(r *resource.Resource) string {
