@@ -69,6 +69,9 @@ func (p *plugin) export() *cobra.Command {
 			if errors.Is(err, terdutapi.ErrCertificate) {
 				return explainCertificate(err)
 			}
+			if errors.Is(err, terdutapi.ErrRateLimited) {
+				return fmt.Errorf("%w: try again later", err)
+			}
 			if err != nil {
 				return fmt.Errorf("%w: check --url and %s", err, keyVariable)
 			}

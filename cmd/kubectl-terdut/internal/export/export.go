@@ -8,19 +8,20 @@ package export
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"regexp"
 	"slices"
 	"strings"
 
+	"golang.org/x/sync/semaphore"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/admission"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/parallel"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -59,7 +60,7 @@ type Exporter struct {
 	taken     map[string]bool
 	out       []client.Object
 
-	recorder *responseRecorder
+	throttle throttle
 	// unknown lists the properties in the server's responses that the OpenAPI description does not declare.
 	unknown []string
 	// skipped contains a warning for each object that was left out although it could be read.
@@ -70,7 +71,7 @@ type Exporter struct {
 
 // New returns an Exporter. It returns an error if the URL is malformed. It does not contact the server.
 func New(options Options) (*Exporter, error) {
-	recorder := &responseRecorder{next: cmp.Or(options.Transport, http.DefaultTransport)}
+	recorder := responseRecorder{next: cmp.Or(options.Transport, http.DefaultTransport)}
 	clientOptions := []terdutapi.ClientOption{
 		terdutapi.WithAPIKey(options.APIKey), terdutapi.WithHTTPClient(&http.Client{Transport: recorder}),
 	}
@@ -79,8 +80,8 @@ func New(options Options) (*Exporter, error) {
 		return nil, err
 	}
 	return &Exporter{
-		api: api, recorder: recorder, server: options.Server, namespace: options.Namespace,
-		usernames: map[int64]string{}, taken: map[string]bool{},
+		api: api, server: options.Server, namespace: options.Namespace,
+		usernames: map[int64]string{}, taken: map[string]bool{}, throttle: throttle{turn: semaphore.NewWeighted(1)},
 	}, nil
 }
 
@@ -99,8 +100,7 @@ func (e *Exporter) Run(ctx context.Context) (*Result, error) {
 // rejections returns a warning for each value in the exported resources that their CRDs would reject. The resources
 // are exported anyway, so that the user can correct them.
 func (e *Exporter) rejections(ctx context.Context) ([]string, error) {
-	var out []string
-	for _, o := range e.out {
+	all, err := parallel.Map(e.out, func(o client.Object) (out []string, _ error) {
 		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
 		if err != nil {
 			return nil, err
@@ -110,8 +110,9 @@ func (e *Exporter) rejections(ctx context.Context) ([]string, error) {
 		for _, invalid := range admission.Admit(ctx, &unstructured.Unstructured{Object: fields}) {
 			out = append(out, fmt.Sprintf("the cluster will reject %s until you correct it: %s", key, admission.Describe(invalid)))
 		}
-	}
-	return out, nil
+		return out, nil
+	})
+	return slices.Concat(all...), err
 }
 
 // skipsReserved reports whether an object has one of the temporary names that the operator uses, and records a warning
@@ -128,19 +129,23 @@ func (e *Exporter) skipsReserved(name, object string) bool {
 // teams exports the teams on the terdut-server, together with the objects that belong to them. It skips teams that the
 // operator is still creating or is retiring.
 func (e *Exporter) teams(ctx context.Context) error {
-	teams, err := e.api.ListTeams(ctx)
+	teams, err := read(ctx, &e.throttle, "ListTeams", e.api.ListTeams)
 	if err != nil {
 		return fmt.Errorf("list the teams: %w", err)
 	}
-	e.inspect("ListTeams")
-	users, err := e.api.ListUsers(ctx)
+	e.unknown = teams.Unknown
+	users, err := read(ctx, &e.throttle, "ListUsers", e.api.ListUsers)
 	if err != nil {
 		return fmt.Errorf("list the users: %w", err)
 	}
-	for _, user := range users {
+	for _, user := range users.value {
 		e.usernames[user.ID] = user.Username
 	}
-	for _, team := range teams {
+	contents, err := parallel.Map(teams.value, func(team terdutapi.Team) (teamContent, error) { return e.readTeam(ctx, team) })
+	if err != nil {
+		return err
+	}
+	for i, team := range teams.value {
 		if e.skipsReserved(team.Name, fmt.Sprintf("the team %q, with everything in it,", team.Name)) {
 			continue
 		}
@@ -151,34 +156,29 @@ func (e *Exporter) teams(ctx context.Context) error {
 			t.Spec.OIDC = &v1alpha1.TeamOIDC{MemberGroup: team.MemberGroup, OwnerGroup: team.OwnerGroup}
 		}
 		e.add("TerdutTeam", team.Name, t)
-		if err = e.team(ctx, team.ID, v1alpha1.LocalRef{Name: t.Name}); err != nil {
-			return fmt.Errorf("read team %q: %w", team.Name, err)
-		}
+		e.team(contents[i], v1alpha1.LocalRef{Name: t.Name})
 	}
 	return nil
 }
 
 // escalation exports the escalation policy of a team as a TerdutEscalationRule, if the team has one.
-func (e *Exporter) escalation(ctx context.Context, id int64, team v1alpha1.LocalRef) error {
-	policy, err := e.api.GetEscalation(ctx, id)
-	if errors.Is(err, terdutapi.ErrNotFound) {
-		return nil
-	}
-	if err != nil {
-		return err
+func (e *Exporter) escalation(found response[*terdutapi.EscalationPolicy], team v1alpha1.LocalRef) {
+	policy := found.value
+	if policy == nil {
+		return
 	}
 	// A missing property alone is harmless, because a server may omit empty values. If the response also has an unknown
 	// property, the missing one was probably renamed, and its value would be lost.
-	if mismatch := e.inspect("GetEscalation"); len(mismatch.Missing) > 0 && len(mismatch.Unknown) > 0 {
-		e.leaveOut("the escalation policy", team, mismatch.Missing[0])
-		return nil
+	if len(found.Missing) > 0 && len(found.Unknown) > 0 {
+		e.leaveOut("the escalation policy", team, found.Missing[0])
+		return
 	}
 	if len(policy.Levels) == 0 {
 		if policy.FallbackTopic != "" || policy.RepeatCount != 0 {
 			e.skipped = append(e.skipped, fmt.Sprintf("the fallback topic and the repeat count of team %s were not exported, "+
 				"because its escalation policy has no levels", team.Name))
 		}
-		return nil
+		return
 	}
 	r := &v1alpha1.TerdutEscalationRule{Spec: v1alpha1.TerdutEscalationRuleSpec{
 		TeamRef: team, RepeatCount: int32(policy.RepeatCount), FallbackTopic: policy.FallbackTopic,
@@ -197,23 +197,16 @@ func (e *Exporter) escalation(ctx context.Context, id int64, team v1alpha1.Local
 	}
 	if value := unreadInRule(&r.Spec); value != "" {
 		e.leaveOut("the escalation policy", team, value)
-		return nil
+		return
 	}
 	e.add("TerdutEscalationRule", team.Name, r)
-	return nil
 }
 
 // team exports the escalation policy, the dead man's switches and the integrations of a team.
-func (e *Exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) error {
-	if err := e.escalation(ctx, id, team); err != nil {
-		return err
-	}
-	switches, err := e.api.ListDeadmanSwitches(ctx, id)
-	if err != nil {
-		return err
-	}
-	e.inspect("ListDeadmanSwitches")
-	for _, from := range switches {
+func (e *Exporter) team(content teamContent, team v1alpha1.LocalRef) {
+	e.unknown = append(e.unknown, slices.Concat(content.policy.Unknown, content.switches.Unknown, content.integrations.Unknown)...)
+	e.escalation(content.policy, team)
+	for _, from := range content.switches.value {
 		if e.skipsReserved(from.Name, fmt.Sprintf("the dead man's switch %q of team %s", from.Name, team.Name)) {
 			continue
 		}
@@ -227,12 +220,7 @@ func (e *Exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) e
 		}
 		e.add("TerdutDeadmanSwitch", team.Name+"-"+from.Name, s)
 	}
-	integrations, err := e.api.ListIntegrations(ctx, id)
-	if err != nil {
-		return err
-	}
-	e.inspect("ListIntegrations")
-	for _, from := range integrations {
+	for _, from := range content.integrations.value {
 		if e.skipsReserved(from.Name, fmt.Sprintf("the integration %q of team %s", from.Name, team.Name)) {
 			continue
 		}
@@ -246,7 +234,6 @@ func (e *Exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) e
 		e.add("TerdutAlertSource", team.Name+"-"+from.Name, s)
 		s.Spec.ExistingKeySecretRef = &v1alpha1.LocalRef{Name: s.Name + "-existing-key"}
 	}
-	return nil
 }
 
 // warnings returns the warnings for the user. They explain what the exported resources need before they can adopt the

@@ -10,39 +10,30 @@ import (
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/servercheck"
 )
 
 // This file detects values that were not read correctly from a terdut-server. Decoding does not report them, because
 // encoding/json ignores unknown properties and leaves missing ones empty.
 
-// responseRecorder is an HTTP transport that keeps a copy of the most recent response body.
-type responseRecorder struct {
-	next http.RoundTripper
-	body bytes.Buffer
-}
+// bodyKey is the context key of the *bytes.Buffer that receives a copy of the response body.
+type bodyKey struct{}
+
+// responseRecorder is an HTTP transport that copies the response body to the buffer in the request's context.
+type responseRecorder struct{ next http.RoundTripper }
 
 // RoundTrip implements http.RoundTripper.
-func (r *responseRecorder) RoundTrip(req *http.Request) (*http.Response, error) {
+func (r responseRecorder) RoundTrip(req *http.Request) (*http.Response, error) {
 	resp, err := r.next.RoundTrip(req)
-	if err != nil {
-		return nil, err
+	body, isRecorded := req.Context().Value(bodyKey{}).(*bytes.Buffer)
+	if err != nil || !isRecorded {
+		return resp, err
 	}
-	r.body.Reset()
+	body.Reset()
 	resp.Body = struct {
 		io.Reader
 		io.Closer
-	}{io.TeeReader(resp.Body, &r.body), resp.Body}
+	}{io.TeeReader(resp.Body, body), resp.Body}
 	return resp, nil
-}
-
-// inspect compares the most recent response with the OpenAPI description of the given operation. It records unknown
-// properties, so that the user can be warned about them.
-func (e *Exporter) inspect(operationID string) servercheck.Mismatch {
-	mismatch, err := servercheck.Inspect(operationID, e.recorder.body.Bytes())
-	e.unread = errors.Join(e.unread, err)
-	e.unknown = append(e.unknown, mismatch.Unknown...)
-	return mismatch
 }
 
 // leaveOut records that an object is omitted from the export, because one of its values could not be read.
