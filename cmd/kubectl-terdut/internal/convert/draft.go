@@ -37,6 +37,8 @@ type draft struct {
 	load     *steward.Workload
 	// formerNames maps the new name of each renamed ConfigMap to its name in the input.
 	formerNames map[string]string
+	// routes are the Ingresses and HTTPRoutes that lead to the replaced Service.
+	routes []*published
 }
 
 func newDraft(s *source, main string, options Options) (*draft, error) {
@@ -68,6 +70,7 @@ func newDraft(s *source, main string, options Options) (*draft, error) {
 		d.replace(svc.object)
 		err = cmp.Or(err, original.SetService(svc.object))
 	}
+	d.routes = d.readRoutes()
 	return d, err
 }
 

@@ -46,7 +46,8 @@ type rule struct {
 // published is an Ingress or HTTPRoute in the form of an Application's route.
 type published struct {
 	steward.Route
-	rules []rule
+	object *unstructured.Unstructured
+	rules  []rule
 	// obstacle says why the route cannot be converted. It is empty if nothing is known against that.
 	obstacle string
 }
@@ -57,13 +58,16 @@ func (p *published) reject(isRejected bool, obstacle string) {
 	}
 }
 
-// routes returns the Ingresses and HTTPRoutes that lead to the replaced Service.
-func (d *draft) routes() []*unstructured.Unstructured {
+func (d *draft) readRoutes() (routes []*published) {
 	if d.original.Service == nil {
 		return nil
 	}
-	isOtherKind := func(o *unstructured.Unstructured) bool { return !isRoute(o) }
-	return slices.DeleteFunc(slices.Clone(d.referrers("Service", d.name)), isOtherKind)
+	for _, o := range d.referrers("Service", d.name) {
+		if isRoute(o) {
+			routes = append(routes, readRoute(o))
+		}
+	}
+	return routes
 }
 
 func isRoute(o *unstructured.Unstructured) bool {
@@ -72,8 +76,8 @@ func isRoute(o *unstructured.Unstructured) bool {
 
 // routedPort returns the container port to which the first route leads, or 0.
 func (d *draft) routedPort() int32 {
-	for _, o := range d.routes() {
-		for _, r := range readRoute(o).rules {
+	for _, p := range d.routes {
+		for _, r := range p.rules {
 			if r.service == d.name {
 				return d.target(r.port)
 			}
@@ -84,15 +88,15 @@ func (d *draft) routedPort() int32 {
 
 // route translates the route of the Service completely or not at all, because half a route can drop a protection.
 func (d *draft) route() {
-	routes := d.routes()
-	for _, o := range routes {
-		p := readRoute(o)
-		p.reject(len(routes) > 1, "the Service has several routes")
+	routed := d.routedPort()
+	for _, p := range d.routes {
+		o := p.object
+		p.reject(len(d.routes) > 1, "the Service has several routes")
 		p.reject(d.find(o.GetKind(), o.GetName()) != o, "it is in another namespace")
 		p.reject(len(o.GetOwnerReferences()) > 0, "another object owns it")
 		// A policy that is attached by name, such as a login, would not apply to the Application's route.
 		p.reject(len(d.referrers(o.GetKind(), o.GetName())) > 0, "a policy is attached to it")
-		d.mergeRules(p)
+		d.mergeRules(p, routed)
 		if p.obstacle != "" {
 			d.Require("Keep %s, which still points at the Service. It is not converted, because %s.", nameOf(o), p.obstacle)
 			continue
@@ -107,11 +111,11 @@ func (d *draft) route() {
 	}
 }
 
-// mergeRules sets the hostnames and the path of a route, if all its rules have the same prefix and lead to the first port.
-func (d *draft) mergeRules(p *published) {
+// mergeRules sets the hostnames and the path of a route, if all its rules have the same prefix and lead to the routed port.
+func (d *draft) mergeRules(p *published, routed int32) {
 	p.reject(len(p.rules) == 0, "it has no rules")
 	for _, r := range p.rules {
-		p.reject(r.service != d.name || d.target(r.port) != d.routedPort(), "it has several backends")
+		p.reject(r.service != d.name || d.target(r.port) != routed, "it has several backends")
 		p.reject(d.target(r.port) == 0, "it leads to no port of the pods")
 		p.reject(!plainPrefix.MatchString(r.prefix), "a path is not a plain prefix")
 		p.reject(r.prefix != p.rules[0].prefix, "it has several paths")
@@ -141,7 +145,7 @@ func (p *published) decode(o *unstructured.Unstructured, into any) {
 }
 
 func readIngress(o *unstructured.Unstructured) *published {
-	p, ingress := &published{}, &networkingv1.Ingress{}
+	p, ingress := &published{object: o}, &networkingv1.Ingress{}
 	p.decode(o, ingress)
 	p.IngressClass = cmp.Or(ptr.Deref(ingress.Spec.IngressClassName, ""), ingress.Annotations[annotationClass])
 	p.CertificateIssuer = cmp.Or(ingress.Annotations[annotationIssuer], steward.NoCertificateIssuer)
@@ -223,7 +227,7 @@ type reference struct {
 }
 
 func readHTTPRoute(o *unstructured.Unstructured) *published {
-	p, route := &published{}, &httpRoute{}
+	p, route := &published{object: o}, &httpRoute{}
 	p.decode(o, route)
 	p.reject(len(withoutBookkeeping(route.Annotations)) > 0, "it has annotations")
 	p.reject(len(route.Spec.ParentRefs) != 1, "it does not have exactly one parent")

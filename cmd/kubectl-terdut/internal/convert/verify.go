@@ -110,12 +110,12 @@ func (d *draft) checkPortNames(after *compare.Workload) {
 	if d.spec.Route != nil || after.Service == nil {
 		return
 	}
-	for _, o := range d.routes() {
-		for _, r := range readRoute(o).rules {
+	for _, route := range d.routes {
+		for _, r := range route.rules {
 			isSame := func(p corev1.ServicePort) bool { return p.Name == r.port.StrVal && after.Target(p) == d.target(r.port) }
 			if r.service == d.name && r.port.StrVal != "" && !slices.ContainsFunc(after.Service.Spec.Ports, isSame) {
 				d.Require("Refer to the Service's port %s by its number in %s, because the port has another name in a new "+
-					"cluster.", r.port.StrVal, nameOf(o))
+					"cluster.", r.port.StrVal, nameOf(route.object))
 			}
 		}
 	}
