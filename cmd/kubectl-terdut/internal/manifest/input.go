@@ -112,16 +112,15 @@ func (in Input) Read(ctx context.Context, namespace string) (all []Manifest, war
 	}
 	lint := newLinter(namespace)
 	for _, s := range sources {
-		documents, err := size.parse(s.content)
-		if err != nil {
+		lint.source = s
+		if err = size.parse(s.content, lint.check); err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", s.name, err)
 		}
-		objects, err := decode(s)
-		if err != nil {
-			return nil, nil, err
+		objects, decodeErr := decode(s)
+		if decodeErr != nil {
+			return nil, nil, decodeErr
 		}
 		all = append(all, objects...)
-		lint.check(s, documents)
 	}
 	if len(all) == 0 {
 		return nil, nil, errors.New("the manifest is empty: check the path, and add -R for subdirectories")
@@ -137,8 +136,7 @@ func ReadFile(name string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, err = size.parse(content)
-	return content, err
+	return content, size.parse(content, func(document) {})
 }
 
 // sources reads the content of all files and URLs, or builds the kustomization. All content is read up front, so that

@@ -47,17 +47,14 @@ func (l *linter) warn(node *yaml.Node, format string, args ...any) {
 	l.warnings = append(l.warnings, l.place(node)+": "+fmt.Sprintf(format, args...))
 }
 
-func (l *linter) check(s source, documents []document) {
-	l.source = s
-	for _, d := range documents {
-		if d.isHidden {
-			l.warn(d.root, "this YAML document is ignored. Put a line containing only --- before it, and use LF or "+
-				"CRLF line endings")
-			continue
-		}
-		l.checkKeys(d.root)
-		l.checkObject(d.root)
+func (l *linter) check(d document) {
+	if d.isHidden {
+		l.warn(d.root, "this YAML document is ignored. Put a line containing only --- before it, and use LF or "+
+			"CRLF line endings")
+		return
 	}
+	l.checkKeys(d.root)
+	l.checkObject(d.root)
 }
 
 // checkKeys warns about duplicate keys in a document, because the later value silently replaces the earlier one.

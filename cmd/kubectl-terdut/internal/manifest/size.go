@@ -35,17 +35,22 @@ var (
 // budget tracks how much input has been read. It limits the bytes to MaxSize, and the indicators to maxIndicators.
 type budget struct{ used, indicators int }
 
-// parse parses content into YAML documents. It returns an error if the number of indicators or the expanded size of
-// the aliases exceeds the budget.
-func (b *budget) parse(content []byte) ([]document, error) {
+// parse passes each YAML document in content to a function. It returns an error instead if the number of indicators or
+// the expanded size of the aliases exceeds the budget.
+func (b *budget) parse(content []byte, use func(document)) error {
 	for _, c := range indicators {
 		b.indicators += bytes.Count(content, []byte{byte(c)})
 	}
 	if b.indicators > maxIndicators {
-		return nil, errTooManyValues
+		return errTooManyValues
 	}
-	documents := parse(content)
-	return documents, b.addAliases(documents)
+	for d := range parse(content) {
+		if err := b.addAliases(d); err != nil {
+			return err
+		}
+		use(d)
+	}
+	return nil
 }
 
 func (b *budget) add(size int) error {
@@ -57,13 +62,11 @@ func (b *budget) add(size int) error {
 
 // addAliases counts the expanded size of each YAML alias against the budget. It computes the sizes without actually
 // expanding the aliases.
-func (b *budget) addAliases(documents []document) error {
+func (b *budget) addAliases(d document) error {
 	sizes := expansion{}
-	for _, d := range documents {
-		for node := range nodes(d.root) {
-			if node.Alias != nil && b.add(sizes.of(node.Alias)) != nil {
-				return errAliasesTooMany
-			}
+	for node := range nodes(d.root) {
+		if node.Alias != nil && b.add(sizes.of(node.Alias)) != nil {
+			return errAliasesTooMany
 		}
 	}
 	return nil
@@ -109,7 +112,7 @@ func (f *boundedFiles) ReadFile(path string) ([]byte, error) {
 		return nil, err
 	}
 	if err = (&budget{}).add(len(content)); err == nil {
-		_, err = f.parsed.parse(content)
+		err = f.parsed.parse(content, func(document) {})
 	}
 	if err != nil {
 		f.limitErr = cmp.Or(f.limitErr, fmt.Errorf("%s: %w", path, err))

@@ -24,31 +24,32 @@ type document struct {
 // separator matches the "---" lines at which kubectl splits its input into documents.
 var separator = regexp.MustCompile(`(?m)^---[ \t]*(#.*)?\r?$`)
 
-// parse returns the YAML documents in content. It skips documents with syntax errors, because kubectl's decoder reports
-// those later.
-func parse(content []byte) []document {
-	var out []document
-	start := 0
-	linesBefore := 0
-	for _, match := range append(separator.FindAllIndex(content, -1), []int{len(content)}) {
-		part := content[start:match[0]]
-		decoder := yaml.NewDecoder(bytes.NewReader(part))
-		for i := 0; ; i++ {
-			var parsed yaml.Node
-			if decoder.Decode(&parsed) != nil {
-				break
+// parse iterates over the YAML documents in content, so that only one syntax tree is in memory at a time. It skips
+// documents with syntax errors, because kubectl's decoder reports those later.
+func parse(content []byte) iter.Seq[document] {
+	return func(yield func(document) bool) {
+		start := 0
+		linesBefore := 0
+		for _, match := range append(separator.FindAllIndex(content, -1), []int{len(content)}) {
+			part := content[start:match[0]]
+			decoder := yaml.NewDecoder(bytes.NewReader(part))
+			for i := 0; ; i++ {
+				var parsed yaml.Node
+				if decoder.Decode(&parsed) != nil {
+					break
+				}
+				for node := range nodes(&parsed) {
+					node.Line += linesBefore
+				}
+				isEmpty := len(parsed.Content) == 0 || isNull(parsed.Content[0])
+				if !isEmpty && !yield(document{root: parsed.Content[0], isHidden: i > 0}) {
+					return
+				}
 			}
-			for node := range nodes(&parsed) {
-				node.Line += linesBefore
-			}
-			if len(parsed.Content) > 0 && !isNull(parsed.Content[0]) {
-				out = append(out, document{root: parsed.Content[0], isHidden: i > 0})
-			}
+			start = match[0]
+			linesBefore += bytes.Count(part, []byte("\n"))
 		}
-		start = match[0]
-		linesBefore += bytes.Count(part, []byte("\n"))
 	}
-	return out
 }
 
 // locate corrects the line number in a YAML syntax error from kubectl's decoder, which counts from the start of the
