@@ -24,7 +24,6 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
 	// Register kubectl's auth providers, so that a kubeconfig that uses one works.
 	_ "k8s.io/client-go/plugin/pkg/client/auth"
 	"k8s.io/client-go/rest"
@@ -198,30 +197,6 @@ func (p *plugin) encode(value any) (string, error) {
 		raw, err = yaml.JSONToYAML(raw)
 	}
 	return string(bytes.TrimSpace(raw)) + "\n", err
-}
-
-// manifests prints objects without their status. It writes YAML documents by default, and a JSON List for -o json.
-func (p *plugin) manifests(objects []client.Object) error {
-	items := []map[string]any{}
-	for _, o := range objects {
-		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
-		if err != nil {
-			return err
-		}
-		delete(fields, "status")
-		items = append(items, fields)
-	}
-	if p.output == "json" {
-		return p.print(map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, false, nil)
-	}
-	for _, fields := range items {
-		text, err := yaml.Marshal(fields)
-		if err != nil {
-			return err
-		}
-		p.writeData("---\n" + strings.TrimSpace(string(text)) + "\n")
-	}
-	return nil
 }
 
 // waitFor schedules the message "waiting for <server>", which appears after three seconds unless stopWaiting is called

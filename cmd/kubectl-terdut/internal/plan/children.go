@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -25,10 +26,14 @@ import (
 // NewCluster returns the view of the cluster that [Children] reads. Pass a nil client to work without a cluster. The
 // `planned` parameter lists all objects that the user is about to apply together.
 func NewCluster(c client.Client, planned []*unstructured.Unstructured) *preview.Cluster {
+	return preview.NewCluster(c, clusterScheme(), planned)
+}
+
+var clusterScheme = sync.OnceValue(func() *runtime.Scheme {
 	s := runtime.NewScheme()
 	utilruntime.Must(errors.Join(scheme.AddToScheme(s), steward.AddToScheme(s)))
-	return preview.NewCluster(c, s, planned)
-}
+	return s
+})
 
 // HasChildren reports whether o is an Application or a TerdutServer, the two kinds for which [Children] can predict the
 // objects that the operator creates.
