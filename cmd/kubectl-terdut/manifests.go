@@ -5,13 +5,12 @@ import (
 	"compress/flate"
 	"encoding/json"
 	"io"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/internal/yamltext"
 )
 
 // manifests prints objects without their status. It writes YAML documents by default, and a JSON List for -o json.
@@ -59,8 +58,8 @@ func (l *manifestList) encode(o client.Object) (string, error) {
 		item, jsonErr := json.MarshalIndent(fields, "    ", "  ")
 		return "\n    " + printable(string(item)), jsonErr
 	}
-	text, err := yaml.Marshal(fields)
-	return "---\n" + printable(strings.TrimSpace(string(text))) + "\n", err
+	text, err := yamltext.Marshal(fields)
+	return "---\n" + printable(text), err
 }
 
 // add appends a result of encode.
