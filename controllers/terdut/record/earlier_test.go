@@ -6,7 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/remote"
 )
 
 func TestDecisionAfterAChangeOfTheDatabase(t *testing.T) {
