@@ -1,6 +1,6 @@
 //go:build bench
 
-// Package bench measures the operator against a real API server, and fails if a measurement exceeds its budget. Times
+// Package bench measures the operator and the plugin against a real API server, and fails if a measurement exceeds its budget. Times
 // are compared with a "bare loop": a baseline that writes the same objects as the operator without reconciling them.
 // See docs/development/benchmarks.md for the method.
 //
@@ -46,6 +46,7 @@ func TestCounts(t *testing.T) {
 	})
 	t.Run("services", TestServices)
 	t.Run("apps", TestApps)
+	t.Run("commands", countCommands)
 	t.Run("teams", func(t *testing.T) {
 		n := scaled(200)
 		w := newWorld(t)

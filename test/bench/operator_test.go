@@ -19,18 +19,21 @@ import (
 )
 
 // program returns the path of the operator binary. Unless the -operator flag is set, the first call builds it.
-var program = sync.OnceValues(func() (string, error) {
-	if *binary != "" {
-		return *binary, nil
+var program = sync.OnceValues(func() (string, error) { return build("terdut-operator", *binary) })
+
+// build builds one of the programs in cmd and returns its path, unless the path of another build is given.
+func build(name, given string) (string, error) {
+	if given != "" {
+		return given, nil
 	}
-	path := testenv.Path("bin", "terdut-operator")
-	build := exec.Command("go", "build", "-o", path, "./cmd/terdut-operator")
-	build.Dir = testenv.Path()
-	if output, err := build.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("build the operator: %w: %s", err, output)
+	path := testenv.Path("bin", name)
+	cmd := exec.Command("go", "build", "-o", path, "./cmd/"+name)
+	cmd.Dir = testenv.Path()
+	if output, err := cmd.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("build %s: %w: %s", name, err, output)
 	}
 	return path, nil
-})
+}
 
 // operator is an operator that runs as a separate process, so that its CPU time and memory can be measured.
 type operator struct {

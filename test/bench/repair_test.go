@@ -105,12 +105,7 @@ type repairRun struct{ seconds, cpu, mebibytes float64 }
 // measure publishes the figures of one step for a table with the given number of rows. It returns the median duration of
 // the repair in seconds.
 func (b repairBench) measure(t *testing.T, schema string, step repairStep, rows int, budget float64) float64 {
-	b.administer(t, "DROP DATABASE IF EXISTS copy", "DROP DATABASE IF EXISTS damaged")
-	NewWithT(t).Expect(b.server.CreateDatabase(t.Context(), "copy", "app", "bench")).To(Succeed())
-	b.exec(t, "copy", fmt.Sprintf(schema, rows))
-	b.administer(t, "CREATE DATABASE damaged TEMPLATE copy OWNER app")
-	b.exec(t, "damaged", step.accident)
-
+	b.damage(t, schema, step.accident, rows)
 	var seconds, cpu, scriptCPU, ratios []float64
 	var memory float64
 	for range *pairs {
@@ -135,6 +130,15 @@ func (b repairBench) measure(t *testing.T, schema string, step repairStep, rows 
 	}
 	slices.Sort(seconds)
 	return seconds[len(seconds)/2]
+}
+
+// damage creates the database "copy", and its clone "damaged" in which the accident has happened.
+func (b repairBench) damage(t *testing.T, schema, accident string, rows int) {
+	b.administer(t, "DROP DATABASE IF EXISTS copy", "DROP DATABASE IF EXISTS damaged")
+	NewWithT(t).Expect(b.server.CreateDatabase(t.Context(), "copy", "app", "bench")).To(Succeed())
+	b.exec(t, "copy", fmt.Sprintf(schema, rows))
+	b.administer(t, "CREATE DATABASE damaged TEMPLATE copy OWNER app")
+	b.exec(t, "damaged", accident)
 }
 
 // run runs a job on a fresh clone of the damaged database, and checks its output against a pattern.

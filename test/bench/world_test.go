@@ -24,8 +24,8 @@ import (
 const (
 	// tenants is the number of namespaces that the teams are spread over.
 	tenants = 20
-	// latency is the time that the reference server takes for each request.
-	latency = 5 * time.Millisecond
+	// serverLatency is the time that the reference server takes for each request.
+	serverLatency = 5 * time.Millisecond
 	// The defaults of --resync, --server-qps and --server-burst.
 	defaultResync = 10 * time.Minute
 	defaultQPS    = 200
@@ -55,7 +55,7 @@ func newWorld(t *testing.T) *world {
 	w.Expect(err).NotTo(HaveOccurred())
 	w.server = testenv.NewServer(platform)
 	w.server.Spec.Database.PasswordSecretRef = nil
-	w.peer, err = w.Network.Serve(platform, w.server.Name, refserver.Options{SkipValidation: true, Latency: latency})
+	w.peer, err = w.Network.Serve(platform, w.server.Name, refserver.Options{SkipValidation: true, Latency: serverLatency})
 	w.Expect(err).NotTo(HaveOccurred())
 	return w
 }
