@@ -6,6 +6,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
@@ -54,7 +55,7 @@ func TestStoredRefusals(t *testing.T) {
 		w.app.Status.Conditions = []metav1.Condition{status.False(v1alpha1.ConditionPromotion, v1alpha1.ReasonExpired, message)}
 		w.expectReconcile(want)
 		// The refusal has been converted, so it no longer depends on the message.
-		w.app.Status.Conditions[0].Message = "reworded"
+		meta.FindStatusCondition(w.app.Status.Conditions, v1alpha1.ConditionPromotion).Message = "reworded"
 		w.expectReconcile(want)
 		w.requestPromotion("2")
 		w.expectReconcile("InReview InReview")
