@@ -49,6 +49,9 @@ linters:
           msg: has no time-out; use package controllers/terdut/client
         - pattern: ^terdutapi\.New(Client|ClientWithResponses)?$
           msg: only package controllers/terdut/client makes clients
+        - pattern: ^yaml\.(Marshal|JSONToYAML)$
+          pkg: ^sigs\.k8s\.io/yaml$
+          msg: damages some characters; use package internal/yamltext
         - pattern: ^time\.Sleep$
           msg: poll, or drive a clock
         - pattern: ^client\.\w+\.(Apply|Create|Delete|DeleteAllOf|Patch|Update)$
@@ -63,6 +66,7 @@ linters:
             - $gostd
             - k8s.io/api
             - k8s.io/apimachinery
+            - git.ryuvia.com/niklas/terdut-operator/api/shared
             - git.ryuvia.com/niklas/terdut-operator/api/spelling
         terdutapi:
           files: ["**/terdutapi/**", "**/openapi/wire/**", "!**/terdutapi/examples/**", "!$test"]
@@ -71,8 +75,9 @@ linters:
             - $gostd
             - github.com/oapi-codegen
             - git.ryuvia.com/niklas/terdut-operator/openapi/wire
+            - git.ryuvia.com/niklas/terdut-operator/internal/jsonlimit
         internal:
-          files: ["**/controllers/internal/**"]
+          files: ["**/controllers/internal/**", "**/controllers/terdut/remote/*", "!**/controllers/terdut/remote/*_test.go"]
           list-mode: lax
           deny:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/api, desc: internal packages know no kind}
@@ -152,6 +157,11 @@ linters:
           deny:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide, desc: it is a higher layer}
         # The layers of module terdut. The kinds are the top layer: see siblings.
+        terdut-postgres:
+          files: ["**/controllers/terdut/postgres/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/, desc: it is not a lower layer}
         terdut-client:
           files: ["**/controllers/terdut/client/*", "!$test"]
           list-mode: lax
@@ -247,6 +257,9 @@ linters:
       - path: ^terdutapi/|^controllers/terdut/client/
         linters: [forbidigo]
         text: only package controllers/terdut/client
+      - path: _test\.go|^test/|^controllers/\w+/\w+test/
+        linters: [forbidigo]
+        text: use package internal/yamltext
       # The rule on writes is about the operator outside its engine.
       - path: _test\.go|^(applyconfig|cmd/kubectl-terdut|docs|hack|test)/|^controllers/(internal/(apply|status)|\w+/\w+test)/
         linters: [forbidigo]

@@ -8,7 +8,6 @@
 package main
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -24,7 +23,6 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
 	// Register kubectl's auth providers, so that a kubeconfig that uses one works.
 	_ "k8s.io/client-go/plugin/pkg/client/auth"
 	"k8s.io/client-go/rest"
@@ -32,11 +30,11 @@ import (
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/internal/yamltext"
 )
 
 // errFinding is returned by a command that ran successfully, but found a problem that needs the user's attention. It
@@ -193,35 +191,11 @@ func (p *plugin) isForPrograms() bool { return p.output == "json" || p.output ==
 
 // encode returns value as YAML if --output is yaml, and as JSON otherwise.
 func (p *plugin) encode(value any) (string, error) {
+	if p.output == "yaml" {
+		return yamltext.Marshal(value)
+	}
 	raw, err := json.MarshalIndent(value, "", "  ")
-	if err == nil && p.output == "yaml" {
-		raw, err = yaml.JSONToYAML(raw)
-	}
-	return string(bytes.TrimSpace(raw)) + "\n", err
-}
-
-// manifests prints objects without their status. It writes YAML documents by default, and a JSON List for -o json.
-func (p *plugin) manifests(objects []client.Object) error {
-	items := []map[string]any{}
-	for _, o := range objects {
-		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
-		if err != nil {
-			return err
-		}
-		delete(fields, "status")
-		items = append(items, fields)
-	}
-	if p.output == "json" {
-		return p.print(map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, false, nil)
-	}
-	for _, fields := range items {
-		text, err := yaml.Marshal(fields)
-		if err != nil {
-			return err
-		}
-		p.writeData("---\n" + strings.TrimSpace(string(text)) + "\n")
-	}
-	return nil
+	return string(raw) + "\n", err
 }
 
 // waitFor schedules the message "waiting for <server>", which appears after three seconds unless stopWaiting is called
@@ -276,14 +250,6 @@ func (p *plugin) writeData(text string) {
 // say writes a formatted line to standard output.
 func (p *plugin) say(format string, args ...any) { p.write(fmt.Sprintf(format+"\n", args...)) }
 
-// counted returns a number with its noun, such as "1 finding" or "2 findings".
-func counted(number int, noun string) string {
-	if number == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", number, noun)
-}
-
 // complain writes a formatted line to standard error.
 func (p *plugin) complain(format string, args ...any) {
 	p.messages().Say(format, args...)
@@ -309,7 +275,7 @@ func explain(err error) string {
 	case strings.HasPrefix(text, "context "):
 		return text + ": see kubectl config get-contexts"
 	case meta.IsNoMatchError(err):
-		_, missing, _ := strings.Cut(strings.TrimSuffix(text, ", Resource="), "no matches for ")
+		_, missing, _ := strings.Cut(text, "no matches for ")
 		return "the cluster does not recognize " + missing + ". Check apiVersion, kind and --context, and that the operator is " +
 			"installed"
 	case apierrors.IsUnauthorized(err):

@@ -3,7 +3,6 @@ package rollout
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -16,16 +15,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// ReadEarlier adds an earlier revision to the snapshot if it may have to run instead of the revision in the spec. It
-// reads the ControllerRevision, the Deployments and CronJobs listed in it, and the Secrets and ConfigMaps that their
-// pods use.
-func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+// ReadHeld adds an earlier revision to the snapshot if it may have to run instead of the revision in the spec. It
+// reads the ControllerRevision, the Deployments and CronJobs listed in it, and the Secrets, ConfigMaps and claims that
+// their pods use.
+func ReadHeld(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	choice := Choose(app, snap)
 	// The status will suggest a rollback, and the suggestion depends on which database the last serving revision used.
 	if choice.advisesRollback(app, snap) {
 		return readContent(ctx, reader, app, snap, snap.Revisions.History.LastServed().Number)
 	}
-	number, isHeld := choice.earlierRevision(app, snap)
+	number, isHeld := choice.heldRevision(app, snap)
 	if !isHeld {
 		return nil
 	}
@@ -47,30 +46,37 @@ func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 			}
 		}
 	}
-	return reader.ReadValues(ctx, app, snap, EarlierUses(app, snap))
+	for _, content := range []*revision.Content{snap.Revisions.Content, snap.Revisions.Applied} {
+		if content == nil {
+			continue
+		}
+		// All processes of a revision mount the same claims.
+		if err := reader.ReadClaims(ctx, app, snap, spec.ClaimsOf(&content.Processes[0])); err != nil {
+			return err
+		}
+	}
+	return reader.ReadValues(ctx, app, snap, HeldUses(app, snap))
 }
 
-// ReadEarlierHashes hashes the Secret and ConfigMap values that are read by each Deployment that runs an earlier
+// ReadHeldHashes hashes the Secret and ConfigMap values that are read by each Deployment that runs an earlier
 // revision. It stores the hashes in the snapshot.
-func ReadEarlierHashes(
+func ReadHeldHashes(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
 ) error {
-	for ref, uses := range choice.earlierHashes(app, snap) {
-		sum, err := reader.HashValues(ctx, app, snap, uses, ref.Name)
-		if err != nil {
-			return err
+	var all []live.Hashed
+	for _, p := range choice.RunningProcesses(app, snap) {
+		if p.Held != nil && p.Kind == kinds.Deployment {
+			all = append(all, live.Hashed{Deployment: p.Name, Uses: p.Held.HashedUses()})
 		}
-		secrets := slices.DeleteFunc(uses, func(use spec.Use) bool { return use.Kind != kinds.Secret })
-		secretsSum, err := reader.HashValues(ctx, app, snap, secrets, ref.Name)
-		if err != nil {
-			return err
-		}
+	}
+	hashes, err := reader.HashWithSecrets(ctx, app, snap, all)
+	for i := range hashes {
+		ref := kinds.Deployment.Named(all[i].Deployment)
 		existing := snap.PodsOf(app, ref)
-		existing.EarlierHash = sum
-		existing.EarlierSecretsHash = secretsSum
+		existing.HeldHashes = hashes[i]
 		snap.SetPods(app, ref, existing)
 	}
-	return nil
+	return err
 }
 
 // readContent reads the ControllerRevision with the given number into snap.Revisions.Content.

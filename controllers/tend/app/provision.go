@@ -13,6 +13,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/plural"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
@@ -26,13 +27,14 @@ func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbo
 	found.Add(sandbox.CheckCaps(box.App, box.Class))
 
 	exceeded, quotaErr := r.applyQuota(ctx, w, box)
-	limits := sandbox.Describe(sandbox.Caps(box.App, box.Class))
-	found.Report(quotaErr, ready(v1alpha1.ConditionCapsEnforced, warning.Append(limits, exceeded...)))
+	limits, tooSmall := sandbox.Describe(sandbox.Caps(box.App, box.Class))
+	w.Note(v1alpha1.ConditionCapsEnforced, append(exceeded, tooSmall)...)
+	found.Report(quotaErr, ready(v1alpha1.ConditionCapsEnforced, limits))
 
 	foreign, perimeterErr := r.applyPerimeter(ctx, w, box)
 	unchecked, routesErr := r.observeRoutes(ctx, box)
-	applied := status.Count(len(box.Class.Spec.Policies), "network policy is applied", "network policies are applied")
-	applied = warning.Append(applied, unchecked)
+	applied := plural.Count(len(box.Class.Spec.Policies), "network policy is applied", "network policies are applied")
+	w.Note(v1alpha1.ConditionPerimeterReady, unchecked)
 	found.Report(cmp.Or(perimeterErr, box.CheckPolicies(foreign)), ready(v1alpha1.ConditionPerimeterReady, applied))
 
 	wiringErr := errors.Join(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Data()), r.applyPullSecret(ctx, w, box))

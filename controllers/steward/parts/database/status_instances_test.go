@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -45,8 +44,9 @@ const (
 		"lastState: {terminated: {exitCode: 137, reason: OOMKilled, finishedAt: '2026-12-03T09:11:00Z'}}}]}"
 )
 
-// instances is a fake API server that serves a Cluster and one of its pods. It counts the list requests.
+// instances is a fake API server that lists one pod of a Cluster. It counts the list requests.
 type instances struct {
+	client.Reader
 	cluster *cnpg.Cluster
 	pod     *corev1.Pod
 	lists   int
@@ -59,11 +59,6 @@ func newInstances(t *testing.T, status, pod string) *instances {
 			"status: {instances: 3, currentPrimary: a, instanceNames: [a, b, c], "+status+"}}"),
 		pod: objects.Parse[corev1.Pod](t, "{"+pod+"}"),
 	}
-}
-
-func (i *instances) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) (err error) {
-	o.(*unstructured.Unstructured).Object, err = runtime.DefaultUnstructuredConverter.ToUnstructured(i.cluster)
-	return err
 }
 
 func (i *instances) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
@@ -113,7 +108,7 @@ func TestKillForMemoryOutlastsTheRestart(t *testing.T) {
 	)
 	f := served(t)
 	f.App.Status.ObservedGeneration = f.App.Generation
-	// reconcile updates the message of the DatabaseReady condition, including its warnings, and returns it.
+	// reconcile stores the warning codes of the DatabaseReady condition, and returns its message with the warnings.
 	reconcile := func(api *instances) string {
 		rep := &report.Report{}
 		message, err := database.InstancesStatus(t.Context(), &live.Reader{API: api}, f.App, f.Snap, rep, api.cluster, "")
@@ -121,7 +116,11 @@ func TestKillForMemoryOutlastsTheRestart(t *testing.T) {
 			message = err.Error()
 		}
 		message = warning.Append(message, rep.Warnings[v1alpha1.ConditionDatabaseReady]...)
-		f.App.Status.Conditions[0].Message = message
+		f.App.Status.Warnings = []warning.Entry{}
+		for _, w := range rep.Warnings[v1alpha1.ConditionDatabaseReady] {
+			entry := warning.Entry{Condition: v1alpha1.ConditionDatabaseReady, Code: w.Code}
+			f.App.Status.Warnings = append(f.App.Status.Warnings, entry)
+		}
 		return message
 	}
 
