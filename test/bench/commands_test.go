@@ -47,6 +47,8 @@ var commands = []command{
 	{line: "doctor -A", want: `\d findings?`, requests: 24},
 	{line: "version", kubectl: "version", want: "Deployment system/operator", requests: 3},
 	{line: "plan -f changed.yaml", kubectl: "diff --server-side -f changed.yaml", want: "LAST"},
+	{line: "plan -f one.yaml", kubectl: "diff --server-side -f one.yaml", want: "app-0000"},
+	{line: "plan -f ten.yaml", kubectl: "diff --server-side -f ten.yaml", want: "app-0000"},
 	{line: "plan -f apps.yaml", kubectl: "diff --server-side -f apps.yaml", want: "nothing changes"},
 	{line: "render -f documents.yaml", kubectl: "label --local -f documents.yaml a=b -o yaml", want: "name: DOCUMENT", memory: 100},
 	{

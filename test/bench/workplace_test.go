@@ -121,6 +121,8 @@ func newWorkplace(t *testing.T, size inputSize, delay time.Duration) *workplace 
 	w.startServer(delay)
 	w.write("apps.yaml", shop, size.applications, 1)
 	w.write("changed.yaml", shop, size.applications, 2)
+	w.write("one.yaml", shop, 1, 2)
+	w.write("ten.yaml", shop, min(size.applications, 10), 2)
 	w.write("documents.yaml", shop, size.documents, 1)
 	w.write("deployments.yaml", unconverted, size.documents, 1)
 	w.Expect(os.WriteFile(filepath.Join(w.directory, "values.yaml"), []byte("replicas: 1"), 0o600)).To(Succeed())

@@ -9,6 +9,7 @@ import (
 // Announcements declares how the conditions of an Application become Events.
 var Announcements = status.Announcements{
 	Progress: []string{pods.Starting, v1alpha1.ReasonMigrationInProgress},
+	Waits:    []string{v1alpha1.ReasonWaitingForDemotion},
 	Intended: []string{v1alpha1.ReasonSuspended, v1alpha1.ReasonIdle},
 	// Every Application lacks monitoring if the Prometheus operator is not installed.
 	CommonAtFirst: map[string]string{v1alpha1.ConditionMonitoringReady: v1alpha1.ReasonDependencyNotInstalled},

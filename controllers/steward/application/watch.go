@@ -123,10 +123,13 @@ func (r *Reconciler) watch(
 	}
 	o := live.NewObject(kind)
 	if kind == kinds.Cluster || kind == kinds.Job {
-		drillsAndImports := func(ctx context.Context, o client.Object) []reconcile.Request {
-			return append(drill.Owner(ctx, o), r.applicationsUsing(kind)(ctx, o)...)
+		if err := watchCached(drill.Owner); err != nil {
+			return err
 		}
-		if err := watchCached(drillsAndImports); err != nil {
+	}
+	// An Application that imports a database refers to a Cluster that it does not own.
+	if kind == kinds.Cluster {
+		if err := watchCached(r.applicationsUsing(kind)); err != nil {
 			return err
 		}
 	}

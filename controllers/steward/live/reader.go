@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -118,6 +119,11 @@ func ListPods(
 		return nil, fmt.Errorf("list the pods with %v: %w", selector, err)
 	}
 	return slices.DeleteFunc(list.Items, func(pod corev1.Pod) bool { return HasStopGate(&pod.Spec) }), nil
+}
+
+// Attempts lists the pods of a Job, directly from the API server.
+func (reader *Reader) Attempts(ctx context.Context, app *v1alpha1.Application, job *batchv1.Job) ([]corev1.Pod, error) {
+	return ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
 }
 
 // LimitRanges returns the limits of all LimitRanges in the Application's namespace. It returns an empty result if the

@@ -34,7 +34,7 @@ func ReadKeys(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 	if err != nil || live.JobCondition(facts.Job, batchv1.JobFailed) == nil {
 		return err
 	}
-	attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(facts.Job.UID)})
+	attempts, err := reader.Attempts(ctx, app, facts.Job)
 	for i := range attempts {
 		facts.Exit = restic.ExitOf(&attempts[i])
 	}

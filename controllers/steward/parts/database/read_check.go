@@ -92,7 +92,7 @@ func readCheck(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 		return nil
 	}
 	check.Job = job
-	check.Attempts, err = live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
+	check.Attempts, err = reader.Attempts(ctx, app, job)
 	return err
 }
 

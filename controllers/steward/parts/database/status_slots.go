@@ -16,7 +16,7 @@ func blameSlots(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 	if live.JobCondition(job, batchv1.JobComplete) == nil {
 		return "", nil
 	}
-	attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
+	attempts, err := reader.Attempts(ctx, app, job)
 	for i := range attempts {
 		for _, container := range attempts[i].Status.ContainerStatuses {
 			if ended := container.State.Terminated; ended != nil && ended.ExitCode == 0 && container.Name == "postgres" {

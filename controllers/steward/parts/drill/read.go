@@ -86,7 +86,7 @@ func (d *driller) readProgress(ctx context.Context, existing client.Object, obje
 	if job, isJob := existing.(*batchv1.Job); isJob {
 		object.Done = live.JobCondition(job, batchv1.JobComplete) != nil
 		object.Failed = live.JobCondition(job, batchv1.JobFailed) != nil
-		object.Pods, err = live.ListPods(ctx, d.app, d.reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
+		object.Pods, err = d.reader.Attempts(ctx, d.app, job)
 		return err
 	}
 	var restored *cnpg.Cluster

@@ -194,5 +194,5 @@ func readOrphanedPod(ctx context.Context, reader *live.Reader, app *v1alpha1.App
 
 // listPods reads the pods of a Job from the API server.
 func listPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, job *batchv1.Job) ([]corev1.Pod, error) {
-	return live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
+	return reader.Attempts(ctx, app, job)
 }
