@@ -190,7 +190,8 @@ func TestUntilReady(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			var progress []string
-			w := Waiter{&history{clustertest.New(t), c.states}, time.Millisecond, time.Minute, func(text string) { progress = append(progress, text) }}
+			w := Waiter{Client: &history{clustertest.New(t), c.states}, Interval: time.Millisecond, Timeout: time.Minute}
+			w.Progress = func(text string) { progress = append(progress, text) }
 			_, err := w.UntilReady(t.Context(), Selection{Objects: []*unstructured.Unstructured{resource.Application.Object("payments", "shop")}})
 			if c.failure == "" {
 				g.Expect(err).NotTo(HaveOccurred())
@@ -206,7 +207,7 @@ func TestUntilReady(t *testing.T) {
 }
 
 func TestUntilReadyGivesUp(t *testing.T) {
-	w := Waiter{duringRollout(t), time.Millisecond, 0, func(string) {}}
+	w := Waiter{Client: duringRollout(t), Interval: time.Millisecond, Progress: func(string) {}}
 	report, err := w.UntilReady(t.Context(), Selection{Namespace: "payments"})
 	g := NewWithT(t)
 	g.Expect(err).To(MatchError(HavePrefix("timed out after 0s: Application payments/shop: ImagePullFailed: the image cannot be pulled")))
