@@ -56,7 +56,8 @@ func TestFailedMigration(t *testing.T) {
 	w.Change(w.app, func() { w.app.Spec.Workload.Image, w.app.Spec.Workload.Files["/a"] = slowImage, "c" })
 	w.endMigrationPod(corev1.PodCondition{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue})
 	w.endMigrationPod()
-	w.AwaitCondition(w.app, "Stalled", "True MigrationFailed: the migration for "+slowImage+" has failed with exit code 3")
+	w.AwaitCondition(w.app, "Stalled",
+		"True MigrationFailed: this version is not rolled out: the migration for "+slowImage+" has failed with exit code 3")
 	w.AwaitCondition(w.app, "WorkloadReady", "True Ready")
 	w.Expect(templates()).To(Equal(before))
 

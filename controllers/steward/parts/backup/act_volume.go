@@ -21,8 +21,8 @@ func WarnIfVolumeBackupsEnd(w *status.Writer, app *v1alpha1.Application, snap *l
 	isWanted := spec.VolumeBackupSchedule(app, !snap.Site.NoVolumeBackups) != ""
 	if snap.Volume.Schedule != nil && isWanted && snap.VolumeBackupSchedule(app) == "" {
 		w.Warning(v1alpha1.EventSpecWarning, "the volume is no longer backed up. The Secret or ObjectStore for its "+
-			"backups is gone, and the operator has no volumeBackupSecret setting to recreate it from. Ask the "+
-			"platform team to set up volume backups again")
+			"backups is gone, and the operator cannot recreate it without the site setting volumeBackupSecret. Ask "+
+			"the platform team to set up volume backups again")
 	}
 }
 

@@ -28,7 +28,8 @@ func keptVolumeWarnings(snap *live.Snapshot) (warnings []warning.Warning) {
 
 func keptWarning(data, setting, object string) warning.Warning {
 	return warning.Data(
-		"the setting modules.steward.site.%s has been removed from the operator. This %s is backed up only while %s "+
-			"still exists, and a new %[2]s will not be backed up. Ask the platform team to restore the setting",
+		"the setting modules.steward.site.%s has been removed from the operator. Backups of this %s continue as long "+
+			"as %s exists, but any %[2]s that is created from now on will not be backed up. Ask the platform team to "+
+			"restore the setting",
 		setting, data, object)
 }

@@ -87,8 +87,8 @@ func Hold(
 		c := &children[slices.IndexFunc(children, func(c child.Child) bool { return c.Ref == p.Ref })]
 		if StaysStopped(app, snap, choice, p) && c.Stop == "" {
 			c.SkipApply = cmp.Or(c.SkipApply, c.NotReady, status.Waiting("", v1alpha1.ReasonProgressing,
-				"%s stays stopped until revision %d can start, because the spec no longer refers to the previous "+
-					"database (Secret %s)",
+				"%s stays stopped until revision %d can start. Its earlier revision is not restarted, because that "+
+					"revision uses the previous database (Secret %s), which is no longer in the spec",
 				p.Ref, choice.Wanted.Number, spec.RecordedDatabaseSecret(&p.Held.Process)))
 		}
 		if m.due && m.to == facts.move.to && facts.awaitsBackups() {
@@ -182,8 +182,8 @@ func warnings(app *v1alpha1.Application, m move, facts *Facts) (all []warning.Wa
 	case facts.hasForeignPods():
 		subject, remedy := facts.describeForeignPods(app)
 		all = append(all, warning.Data(
-			"%s is still connected to the old database in Secret %s, so the service will not see its writes. To stop "+
-				"it: %s", subject, facts.move.from, remedy))
+			"%s is still connected to the old database in Secret %s, so anything that it writes will be missing from "+
+				"the new database. To stop it: %s", subject, facts.move.from, remedy))
 	}
 	return all
 }
@@ -195,7 +195,8 @@ func protectionWarnings(app *v1alpha1.Application, facts *Facts) (all []warning.
 		provider := spec.Provider(spec.Database(app).Secret)
 		all = append(all, warning.Data(
 			"the database, Cluster %s, is retained and no Application manages it, so it has no urgent alerts. Apply "+
-				"Application %s again with its spec.database", v1alpha1.DatabaseName(provider), provider))
+				"Application %s again with its spec.database to restore the alerts",
+			v1alpha1.DatabaseName(provider), provider))
 	}
 	return all
 }

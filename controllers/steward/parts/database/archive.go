@@ -44,8 +44,8 @@ func endOfBackupsWarning(app *v1alpha1.Application, archiver *cnpg.Plugin) warni
 			"the database is no longer backed up. To continue the backups, set spec.database.backup.enabled to true")
 	}
 	return warning.Data(
-		"the database is no longer backed up, because ObjectStore %s no longer exists. Ask the platform team to restore "+
-			"it and the site setting backupStore", archiver.Parameters.Store)
+		"the database is no longer backed up, because ObjectStore %s no longer exists. Ask the platform team to "+
+			"recreate the ObjectStore and to name it in the site setting backupStore", archiver.Parameters.Store)
 }
 
 // isArchiveOfOriginal reports whether the Cluster is a copy, for example from a restored namespace backup, whose backup

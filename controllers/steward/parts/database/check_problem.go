@@ -31,10 +31,12 @@ func checkProblem(app *v1alpha1.Application, check *Check, cluster *cnpg.Cluster
 		problem = status.Stalled("", v1alpha1.ReasonWrongDatabase, "%s does not match spec.database: %s. Correct "+
 			"spec.database.name and spec.database.user. %s", what, describeMismatch(check.Names, found, cluster), override)
 	case live.JobCondition(check.Job, batchv1.JobFailed) != nil:
-		problem = status.Stalled("", v1alpha1.ReasonWrongDatabase, "the check of %s has failed. See kubectl -n %s "+
-			"logs job/%s, and try again with %s. %s", what, app.Namespace, job, spec.RetryCommand(app), override)
+		problem = status.Stalled("", v1alpha1.ReasonWrongDatabase, "the Job that checks %s has failed. See "+
+			"kubectl -n %s logs job/%s, and try again with %s. %s",
+			what, app.Namespace, job, spec.RetryCommand(app), override)
 	case stuck != nil:
-		problem = status.Waiting("", stuck.Reason, "the check of %s cannot start: %s. %s", what, stuck.Message, override)
+		problem = status.Waiting("", stuck.Reason, "the Job that checks %s cannot start: %s. %s",
+			what, stuck.Message, override)
 	case check.Job != nil && len(check.Attempts) == 0:
 		problem.Message += fmt.Sprintf(". If this persists, see kubectl -n %s describe job %s. %s", app.Namespace, job, override)
 	case check.Job != nil:

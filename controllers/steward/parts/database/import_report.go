@@ -28,9 +28,10 @@ func importProblem(app *v1alpha1.Application, facts *Facts, cluster *cnpg.Cluste
 	case cluster.Spec.Replica.Token != "":
 		problem = spec.Progressing("Cluster %s to replay the last write of Cluster %s and be promoted: %s", cluster.Name, name, state)
 	case source == nil:
-		problem = status.Stalled("", v1alpha1.ReasonNotReady, "Cluster %s was deleted before it was demoted, so Cluster "+
-			"%s stays read-only and may lack its last writes. Ask the platform team to restore %[1]s, or to promote "+
-			"%[2]s by setting its spec.replica.enabled to false", name, cluster.Name)
+		problem = status.Stalled("", v1alpha1.ReasonNotReady, "the source Cluster %s was deleted before it was "+
+			"demoted to a replica, so the import cannot finish. Cluster %s stays read-only and may lack the source's "+
+			"last writes. Ask the platform team to restore %[1]s, or to promote %[2]s by setting its "+
+			"spec.replica.enabled to false", name, cluster.Name)
 	case cnpg.IsReplica(source.Cluster):
 		problem = spec.Progressing("Cluster %s to finish its demotion to a replica of %s", name, cluster.Name)
 	case !cnpg.InstancesAreReady(cluster):
@@ -42,8 +43,9 @@ func importProblem(app *v1alpha1.Application, facts *Facts, cluster *cnpg.Cluste
 		problem = checkProblem(app, &facts.Check, source.Cluster, "Cluster "+name)
 	default:
 		problem = status.Waiting("", v1alpha1.ReasonWaitingForDemotion, "Cluster %s has caught up with Cluster %s. To "+
-			"stop the writes and move, ask the owner of %[2]s or the platform team to apply or commit this change: "+
-			"kubectl -n %s patch clusters.postgresql.cnpg.io %[2]s --type=json --field-manager=terdut-plugin -p %[4]s",
+			"finish the import, ask the owner of %[2]s or the platform team to apply or commit this change, which "+
+			"makes %[2]s read-only: kubectl -n %s patch clusters.postgresql.cnpg.io %[2]s --type=json "+
+			"--field-manager=terdut-plugin -p %[4]s",
 			cluster.Name, name, app.Namespace, shellescape.Quote(cnpg.DemotionPatch(source.Cluster, cluster)))
 	}
 	return status.RetryAfter(problem, status.PollInterval)
@@ -63,22 +65,23 @@ func importWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	case cnpg.IsReplica(snap.Database):
 		return nil
 	case source != nil && !cnpg.IsReplica(source.Cluster):
-		return []warning.Warning{warning.Data("Cluster %s accepts writes again, and they do not reach this database. "+
-			"Stop its remaining clients, and ask its owner to delete it", source.Name)}
+		return []warning.Warning{warning.Data("the source Cluster %s accepts writes again, but those writes do not "+
+			"reach the imported database. Stop that Cluster's remaining clients, and ask its owner to delete it",
+			source.Name)}
 	case source != nil && snap.BackupSchedule(app) != "" && snap.Window.LastBackup == nil:
 		return []warning.Warning{warning.Data("the imported database has no backup yet. Keep Cluster %s until "+
 			"BackupReady is True", source.Name)}
 	}
-	return []warning.Warning{warning.Hint("the database was imported from Cluster %s. Remove "+
-		"spec.database.importFrom once you no longer need the way back", spec.ImportFrom(app))}
+	return []warning.Warning{warning.Hint("the database was imported from Cluster %s. Remove spec.database.importFrom "+
+		"once you are sure that you will not switch back to that Cluster", spec.ImportFrom(app))}
 }
 
 // losses describes the data and the clients that do not survive the demotion of the source.
 func losses(app *v1alpha1.Application, source *Source, check *Check) (all []warning.Warning) {
 	found := check.findings()
 	if found == nil && check.Subject != nil {
-		all = append(all, warning.Hint("the unlogged tables, replication slots and other databases of Cluster %s are "+
-			"listed in the status once Job %s has reported them", source.Name, checkRef(app).Name))
+		all = append(all, warning.Hint("the import affects any unlogged tables, replication slots and other databases "+
+			"in Cluster %s. The status will list them once Job %s has reported them", source.Name, checkRef(app).Name))
 	}
 	unlogged := map[string][]string{}
 	for _, entry := range found["unlogged"] {
@@ -89,20 +92,21 @@ func losses(app *v1alpha1.Application, source *Source, check *Check) (all []warn
 		all = append(all, unloggedWarning(app, source, database, unlogged[database]))
 	}
 	if closed := found["closed"]; closed != nil {
-		all = append(all, warning.Data("the check may not connect to the databases %s. If they have unlogged tables, "+
-			"these lose their rows with the demotion", strings.Join(closed, ", ")))
+		all = append(all, warning.Data("the import check could not search the databases %s for unlogged tables. Any "+
+			"such tables will lose their rows when the source Cluster is demoted to a replica",
+			strings.Join(closed, ", ")))
 	}
 	for _, slots := range found["slots"] {
-		all = append(all, warning.Data("lost with the demotion: the replication slots %s. Their consumers must start "+
-			"again on the new database", slots))
+		all = append(all, warning.Data("the replication slots %s will be lost when the source Cluster is demoted to a "+
+			"replica. Their consumers must start again on the new database", slots))
 	}
 	for _, others := range found["others"] {
-		all = append(all, warning.Data("the databases %s move too, and become read-only in Cluster %s. Point their "+
-			"clients to %s", others, source.Name, spec.Database(app).Host()))
+		all = append(all, warning.Data("the databases %s are imported too, and will become read-only in Cluster %s. "+
+			"Point their clients to %s", others, source.Name, spec.Database(app).Host()))
 	}
 	if len(source.details.Status.Poolers.PgBouncer.Secrets) > 0 {
-		all = append(all, warning.Data("the Poolers of Cluster %s do not move, so their clients can no longer write "+
-			"after the demotion", source.Name))
+		all = append(all, warning.Data("the Poolers of Cluster %s are not imported, so their clients can no longer "+
+			"write once that Cluster is demoted to a replica", source.Name))
 	}
 	return all
 }
@@ -115,8 +119,9 @@ func unloggedWarning(app *v1alpha1.Application, source *Source, database string,
 		named += " and more"
 	}
 	sql := "ALTER TABLE " + strings.Join(tables, " SET LOGGED; ALTER TABLE ") + " SET LOGGED"
-	return warning.Data("lost with the demotion: the rows of the unlogged tables %s in database %s. To keep them, "+
-		"first run: kubectl -n %s exec %s -c postgres -- psql -d %s -c %s. Then update this list with %s",
+	return warning.Data("the rows of the unlogged tables %s in database %s will be lost when the source Cluster is "+
+		"demoted to a replica. To keep them, first run: kubectl -n %s exec %s -c postgres -- psql -d %s -c %s. Then "+
+		"update this list with %s",
 		named, database, app.Namespace, source.Status.CurrentPrimary, shellescape.Quote(database),
 		shellescape.Quote(sql), spec.RetryCommand(app))
 }

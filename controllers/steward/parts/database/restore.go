@@ -140,7 +140,8 @@ func foreignArchiveWarnings(app *v1alpha1.Application, snap *live.Snapshot) []wa
 		return nil
 	}
 	return []warning.Warning{warning.Data(
-		"spec.database.restore.archive %s belongs to another namespace, whose data is restored into this database. "+
-			"If that is not intended, correct the archive and ask the platform team to delete the restored database",
+		"spec.database.restore.archive %s belongs to another namespace, so that namespace's data is restored into "+
+			"this database. If that is not intended, correct the archive and ask the platform team to delete the "+
+			"restored database",
 		restore.Archive)}
 }

@@ -68,6 +68,7 @@ func unlimitedWALWarning(cluster *cnpg.Cluster, missing []string) warning.Warnin
 		remedy = "The operator limits the WAL only if the database is backed up: see spec.database.backup.enabled"
 	}
 	return warning.Data(
-		"the database keeps an unlimited amount of WAL for %s. When its disks are full, the database will stop. %s",
+		"the database keeps an unlimited amount of WAL for %s, so that an unavailable standby can catch up later. If "+
+			"the WAL fills the disks, the database will stop. %s",
 		strings.Join(missing, " and "), remedy)
 }

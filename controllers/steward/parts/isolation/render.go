@@ -100,8 +100,8 @@ func peersUnknown(missing []site.Role) *status.Error {
 	}
 	return status.Stalled("", v1alpha1.ReasonPeersUnknown,
 		"spec.network would block connections from %s, because the site settings do not identify their pods. Ask the "+
-			"platform team to add them to %s, or remove spec.network. Until one of these is done, the operator "+
-			"creates no new NetworkPolicies, and a new Application does not start",
+			"platform team to add those pods to %s, or remove spec.network. Until then, the operator creates no new "+
+			"NetworkPolicies for this Application. If the Application is new, it does not start",
 		strings.Join(names, ", "), site.PeersValue)
 }
 

@@ -44,7 +44,8 @@ func Status(
 			"earlier revision", nil
 	case app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended,
-			"the migration has not succeeded. After the Application is resumed, the new version will wait for it")
+			"the migration has not succeeded, and the Application is suspended. After the Application is resumed, "+
+				"the new version will wait for the migration")
 	case choice.RollbackTo != 0:
 		return "", choice.RollbackProblem(app)
 	case attempt.Stuck != nil:
@@ -169,7 +170,8 @@ func whyFailed(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 // failureProblem returns the problem to report for a failed migration. The how parameter completes the sentence "the
 // migration for IMAGE ...", for example with "has failed".
 func failureProblem(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, how string) *status.Error {
-	return status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration for %s %s. This version is not rolled out. %s%s",
+	return status.Stalled("", v1alpha1.ReasonMigrationFailed,
+		"this version is not rolled out: the migration for %s %s. %s%s",
 		app.Spec.Workload.Image, how, HowToRetry(app), choice.HowToSkipMigration(app, snap))
 }
 

@@ -104,7 +104,8 @@ func testAlertStart(app *steward.Application, snap *live.Snapshot) (begin time.T
 	begin = begin.UTC()
 	if begin.After(snap.Now.Add(time.Minute)) {
 		warnings = append(warnings, warning.Hint(
-			"%s will page the team at %s. Remove the annotation to cancel the test alert",
+			"the annotation %s schedules a test alert that will page the team at %s. Remove the annotation to cancel "+
+				"the test alert",
 			annotation, begin.Format(time.RFC3339)))
 	}
 	return begin, warnings

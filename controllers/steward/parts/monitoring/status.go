@@ -39,7 +39,8 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 	}
 	if rules := rep.Results.Find(kinds.PrometheusRule.Named(app.Name)); rules == nil || !rules.Ours {
 		return "", status.Waiting("", steward.ReasonNotReady,
-			"there are no alerts to send. See the %s condition", steward.ConditionMonitoringReady)
+			"there are no alerts to send, because the Application has no PrometheusRule of its own. See the %s "+
+				"condition", steward.ConditionMonitoringReady)
 	}
 	if !hasTeam(app) {
 		return "urgent alerts have the severity critical; the cluster's Alertmanager must be configured to route " +

@@ -74,9 +74,9 @@ func completeRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob
 	switch err := apply.PatchStatusFrom(ctx, w.Client, cronJob, recorded); {
 	case apierrors.IsForbidden(err):
 		w.Warning(v1alpha1.EventSpecWarning,
-			"the run of CronJob %s succeeded, but an injected container keeps its pod running. The operator lacks "+
-				"permission to patch cronjobs/status, so it cannot record the success, and the run will count as "+
-				"failed. Ask the platform team to update the operator's role", cronJob.Name)
+			"the run of CronJob %s succeeded, but an injected container keeps its pod running. The run will count as "+
+				"failed, because the operator lacks permission to patch cronjobs/status and cannot record the "+
+				"success. Ask the platform team to update the operator's role", cronJob.Name)
 		return nil
 	case client.IgnoreNotFound(err) != nil:
 		return fmt.Errorf("record the success of CronJob %s: %w", cronJob.Name, err)

@@ -106,8 +106,9 @@ func mountWarnings(container spec.Process) (warnings []warning.Warning) {
 	for _, mount := range container.Workload.Mounts {
 		hasKeys := mount.Secret != "" || mount.ConfigMap != ""
 		if hasKeys && mount.SubPath == "" && looksLikeFile(mount.Path) {
-			warnings = append(warnings, warning.Hint("spec.workload.mounts makes %s a directory with one file for each "+
-				"key. To mount a single key as that file, set subPath to the name of the key", mount.Path))
+			warnings = append(warnings, warning.Hint("spec.workload.mounts makes %s a directory with one file for "+
+				"each key, although the path looks like a file. To mount a single key as that file, set subPath to "+
+				"the name of the key", mount.Path))
 		}
 	}
 	advice := "use spec.workload.mounts with subPath"
@@ -118,12 +119,13 @@ func mountWarnings(container spec.Process) (warnings []warning.Warning) {
 		switch secret := container.Workload.SecretFiles[mountPath]; {
 		// Do not quote the value, which may be the secret content itself.
 		case len(validation.IsDNS1123Subdomain(secret)) > 0:
-			warnings = append(warnings, warning.Hint("the value for %s in spec.%s.secretFiles cannot be the name of "+
-				"a Secret. Give only the name, such as shop-tls. To mount a single key, %s",
+			warnings = append(warnings, warning.Hint("the value for %s in spec.%s.secretFiles is not a valid Secret "+
+				"name. Give only the Secret's name, such as shop-tls. To mount a single key, %s",
 				mountPath, container.Field, advice))
 		case looksLikeFile(mountPath):
 			warnings = append(warnings, warning.Hint("spec.%s.secretFiles makes %s a directory with one file for each "+
-				"key. To mount a single key as that file, %s", container.Field, mountPath, advice))
+				"key, although the path looks like a file. To mount a single key as that file, %s",
+				container.Field, mountPath, advice))
 		}
 	}
 	return warnings

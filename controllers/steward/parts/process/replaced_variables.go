@@ -36,8 +36,9 @@ func fixedURLWarnings(app *v1alpha1.Application, p spec.Process) (warnings []war
 	for _, r := range replacements(app, p) {
 		if r.isFixedURL() {
 			warnings = append(warnings, warning.Mistake(
-				"spec.%s.env[%s] contains a fixed address, so the container uses that address instead of spec.%s. To "+
-					"correct this, %s", p.Field, r.Name, r.service.Block, howToRestore(p, r.Name)))
+				"spec.%s.env[%s] contains a fixed address, so the container connects to that address instead of the "+
+					"service that spec.%s provides. To correct this, %s",
+				p.Field, r.Name, r.service.Block, howToRestore(p, r.Name)))
 		}
 	}
 	return warnings

@@ -10,8 +10,8 @@ import (
 
 func TestFixedURLWarnings(t *testing.T) {
 	const old = "{name: DATABASE_URL, value: 'postgres://shop:hunter2@old.example.com/shop'}"
-	const want = "env[DATABASE_URL] contains a fixed address, so the container uses that address instead of " +
-		"spec.database. To correct this, "
+	const want = "env[DATABASE_URL] contains a fixed address, so the container connects to that address instead " +
+		"of the service that spec.database provides. To correct this, "
 	withURL := func(value string) string {
 		return "{database: {}, workload: {env: [{name: HOST, value: $(PGHOST)}, {name: KEY, value: a}, " +
 			"{name: DATABASE_URL, value: '" + value + "'}]}}"

@@ -212,7 +212,7 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.Scaling != nil && existing.HasScaler():
 		return []warning.Warning{warning.Mistake(
-			"spec.%s has no effect, because %s scales the Deployment. Remove one of them",
+			"spec.%s has no effect, because %s scales the Deployment. Remove either the field or that autoscaler",
 			scalingField(p), existing.Scaler())}
 	case p.Scaling != nil && ptr.Deref(p.Workload.Replicas, 1) == 0:
 		return []warning.Warning{warning.Mistake(
@@ -294,9 +294,9 @@ func kedaWarnings(existing live.Pods) []warning.Warning {
 	if !existing.ScaledObjectsHidden {
 		return nil
 	}
-	return []warning.Warning{warning.Hint("the operator reverts external scaling of Deployment %s, even by a paused "+
-		"KEDA ScaledObject, because it lacks permission to list scaledobjects. Ask the platform team to update the "+
-		"operator's role", existing.Deployment.Name)}
+	return []warning.Warning{warning.Hint("the operator reverts external scaling of Deployment %s, even if a paused "+
+		"KEDA ScaledObject has set the replica count. It cannot detect ScaledObjects, because it lacks permission to "+
+		"list scaledobjects. Ask the platform team to update the operator's role", existing.Deployment.Name)}
 }
 
 // scalingField returns the path of a process's scaling field, relative to the spec.

@@ -61,7 +61,8 @@ func certificateWarning(app *v1alpha1.Application, facts *Facts) warning.Warning
 		return warning.Warning{}
 	}
 	return warning.Data(
-		"the certificate does not cover %s, and cert-manager can renew it only for all hostnames together. If this "+
-			"warning persists, point DNS at the Ingress, or remove the hostname from spec.route.hostnames",
+		"the certificate does not cover %s, and one failing hostname blocks its renewal for all hostnames. If this "+
+			"warning persists, point the hostname's DNS at the Ingress, or remove the hostname from "+
+			"spec.route.hostnames",
 		status.Shorten(strings.Join(missing, ", ")))
 }

@@ -186,8 +186,9 @@ func (d *Decision) checkKeptAnnotations(snap *live.Snapshot, facts *Facts) {
 		value, exists := existing[s.Key]
 		if (s.IsKept || s.IsRestored) && s.Key != "" && !snap.Site.PermitsAnnotation(s.Key) && (!exists || value != s.Value) {
 			d.Blocked = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
-				"the route must keep the removed annotation %q for now, but the site settings do not permit it. "+
-					"Revert the manifest to the running revision, or ask the platform team to permit the annotation",
+				"the annotation %q was removed from spec.route, but the running pods may still need it, and the site "+
+					"settings do not permit the route to keep it. Revert the manifest to the running revision, or ask "+
+					"the platform team to permit the annotation",
 				status.Shorten(s.Key))
 		}
 	}

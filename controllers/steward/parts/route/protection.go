@@ -198,8 +198,9 @@ func (d *Decision) explainProtection(wantedRevision int64, awaited *handover) {
 	}
 	if len(d.Ended) > 0 {
 		d.Warnings = append(d.Warnings, warning.Data(
-			"the change of %s applies at once, also to the pods before revision %d: if they need the former "+
-				"protection, put it back, and change it after the release", d.Ended, wantedRevision))
+			"the change of %s applies at once, so it also affects the old pods that revision %d has not replaced yet. "+
+				"If those pods need the previous setting, restore it in spec.route, and change it after the release",
+			d.Ended, wantedRevision))
 	}
 }
 

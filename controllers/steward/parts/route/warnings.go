@@ -41,8 +41,9 @@ func specWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, 
 	}
 	if !hasTLS(app, snap, facts) && slices.ContainsFunc(wanted.Hostnames, snap.Site.Prober.MayProbe) {
 		warnings = append(warnings, warning.Hint(
-			"the Ingress has no certificate, so the external probe uses HTTP and counts a redirect as success. If "+
-				"TLS terminates at a load balancer, probe the HTTPS address yourself, or set spec.route.certificateIssuer"))
+			"the Ingress has no certificate, so the external probe uses HTTP and counts a redirect as success. Set "+
+				"spec.route.certificateIssuer to get a certificate. If TLS terminates at a load balancer, probe the "+
+				"HTTPS address yourself instead"))
 	}
 	return warnings
 }

@@ -37,8 +37,9 @@ func Reschedule(
 	for _, pod := range strandedPods(members) {
 		switch err = apply.Evict(ctx, w.Client, pod); {
 		case err == nil:
-			w.Event(v1alpha1.EventRescheduled, "evicted pending pod %s so that its replacement can be scheduled. Its "+
-				"affinity required other pods of the volume that no longer exist", pod.Name)
+			w.Event(v1alpha1.EventRescheduled, "evicted pending pod %s so that its replacement can be scheduled. The "+
+				"pod's affinity required it to run next to other pods that use the volume, but those pods no longer "+
+				"exist", pod.Name)
 		case apierrors.IsForbidden(err):
 			w.Warning(v1alpha1.EventRescheduled, "pending pods that use the volume may wait up to 5 minutes to be "+
 				"scheduled, because the operator does not have permission to create pods/eviction. Ask the platform "+

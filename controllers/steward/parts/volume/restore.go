@@ -134,8 +134,8 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.W
 		return nil
 	case guard.RestoresVolume(app, snap) && !spec.IsFolderOf(app.Namespace, strings.TrimPrefix(restore.Repository, repositoryPrefix)):
 		return []warning.Warning{warning.Data(
-			"spec.volume.restore.repository %s does not belong to this namespace, but its files are restored here. "+
-				"If that is not intended, correct the repository", restore.Repository)}
+			"spec.volume.restore.repository %s does not belong to this namespace, but its files are restored into "+
+				"this Application's volume. If that is not intended, correct the repository", restore.Repository)}
 	case claim == nil, guard.RestoresVolume(app, snap), !ptr.Equal(restore, guard.VolumeSource(app, snap)):
 		return nil
 	case volume.Policy(claim.Annotations) != v1alpha1.RetentionRetain:

@@ -1,5 +1,5 @@
 # PersistentVolumeClaim shop-data: retained, condition "VolumeReady", needs [], after []
-#   warning: spec.volume.restore.repository staging-old does not belong to this namespace, but its files are restored here. If that is not intended, correct the repository
+#   warning: spec.volume.restore.repository staging-old does not belong to this namespace, but its files are restored into this Application's volume. If that is not intended, correct the repository
 # ServiceAccount shop: owned, condition "WorkloadReady", needs [], after []
 # ConfigMap shop: owned, condition "WorkloadReady", needs [], after []
 # Deployment shop: owned, condition "WorkloadReady", needs [PersistentVolumeClaim shop-data], after [ServiceAccount shop ConfigMap shop]

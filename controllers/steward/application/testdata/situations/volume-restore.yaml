@@ -1,5 +1,5 @@
 # PersistentVolumeClaim shop-data: retained, condition "VolumeReady", needs [], after []
-#   warning: spec.volume.restore.repository staging-old does not belong to this namespace, but its files are restored here. If that is not intended, correct the repository
+#   warning: spec.volume.restore.repository staging-old does not belong to this namespace, but its files are restored into this Application's volume. If that is not intended, correct the repository
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -1,5 +1,5 @@
 # Cluster shop-db: retained, condition "DatabaseReady", needs [], after []
-#   warning: spec.database.storage will fill up, because PostgreSQL keeps 512 MB of WAL. Set it to at least 1Gi
+#   warning: the database's disk will fill up, because PostgreSQL keeps 512 MB of WAL. Set spec.database.storage to at least 1Gi
 #   warning: spec.database.maxConnections is 500, but the 512Mi of memory per instance is only enough for about 128 busy connections. Raise spec.database.size, or use smaller connection pools
 # ScheduledBackup shop-db: owned, condition "BackupReady", needs [Cluster shop-db], after []
 #   blocked (stalled false, retry 0s): Progressing: backups will start once Cluster shop-db is ready
