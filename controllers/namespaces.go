@@ -74,7 +74,8 @@ func (c *NamespaceCheck) AwaitChange(ctx context.Context, skipped []string) erro
 		case err != nil:
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to check the watched namespaces")
 		case !slices.Equal(unreadable, skipped):
-			return fmt.Errorf("exiting for a restart, because the unreadable namespaces have changed from %v to %v", skipped, unreadable)
+			return fmt.Errorf("the operator exits so that it can restart with an updated list of namespaces to watch. "+
+				"The namespaces that it may not read were %v at startup, and are now %v", skipped, unreadable)
 		}
 	}
 }

@@ -26,7 +26,8 @@ func workloadConflict(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pro
 	if p.IsWorkload() || !snap.Foreign.Has(workload) {
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonNameConflict, "%s is waiting until %s belongs to this Application",
+	return status.Waiting("", v1alpha1.ReasonNameConflict, "%s is waiting because %s already exists and does not "+
+		"belong to this Application. Resolve that name conflict first",
 		p.Ref, workload)
 }
 

@@ -59,8 +59,8 @@ func CutoverWithoutRestore(app *v1alpha1.Application, snap *live.Snapshot) *stat
 		"spec.database.restore would be ignored because %s already exists and contains older data, so the service "+
 			"keeps using the database of Secret %s. To return to that older data, remove spec.database.restore. To "+
 			"restore instead, stop the writers, back up the database that is in use, and specify that backup. Then, "+
-			"once no other Application uses the older data, ask the platform team to delete it: kubectl -n %s delete "+
-			"clusters.postgresql.cnpg.io %s",
+			"once no other Application uses the older data, ask the platform team to delete the older database: "+
+			"kubectl -n %s delete clusters.postgresql.cnpg.io %s",
 		database.Ref, current, app.Namespace, database.Name)
 }
 

@@ -151,7 +151,7 @@ func changedKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	}
 	return status.Stalled("", v1alpha1.ReasonKeySourceChanged,
 		"the source of the key %s would change from %s to %s, but existing data may be encrypted with the previous "+
-			"value. Undo that change. If the value is the same, or you intend to change it, run: %s",
+			"value. Undo that change. If both sources have the same value, or you intend to replace the key, run: %s",
 		key.Name, was, now.name(key.Name), acceptCommand(app, snap))
 }
 

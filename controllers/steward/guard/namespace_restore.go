@@ -60,7 +60,8 @@ func AwaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.
 	}
 	until := app.CreationTimestamp.Add(savedSecretsWait).UTC().Format(time.RFC3339)
 	problem := status.Waiting("", v1alpha1.ReasonDataNotRestored,
-		"%s will not be created before %s, because %s. Restore the Secret from the backup, or wait",
+		"%s is missing, and the operator will not create it until %s, because %s. Restore the Secret from the backup, "+
+			"or wait until then",
 		ref, until, looksRestored)
 	problem.After = savedObjectsInterval
 	return problem

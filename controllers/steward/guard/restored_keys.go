@@ -64,8 +64,9 @@ func RestoredKeyWarnings(app *v1alpha1.Application, snap *live.Snapshot, s spec.
 	}
 	for _, key := range doubtfulKeys(app, snap, s, folder) {
 		warnings = append(warnings, warning.Data(
-			"the data restored from %s may have been encrypted with a different %s than the generated one. Check "+
-				"that %s contains the value that you saved", folder, key.Name, spec.KeySecret(app, key)))
+			"the data restored from %s may have been encrypted with a different %s than the one that the operator "+
+				"generated. Check that %s contains the key's original value",
+			folder, key.Name, spec.KeySecret(app, key)))
 	}
 	return warnings
 }

@@ -40,7 +40,7 @@ func verdict(f *stewardtest.Fixture, name string) string {
 	switch {
 	case f.SkipReason(name) == v1alpha1.ReasonKeyLost:
 		return "blocked"
-	case strings.Contains(fmt.Sprint(f.Child(name).Warnings), "Check that Secret shop.a contains the value that you saved"):
+	case strings.Contains(fmt.Sprint(f.Child(name).Warnings), "Check that Secret shop.a contains the key's original value"):
 		return "warned"
 	}
 	return ""

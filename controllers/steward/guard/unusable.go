@@ -33,7 +33,7 @@ func IgnoredImport(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 		return nil
 	}
 	return status.Stalled("", v1alpha1.ReasonRestoreIgnored, "spec.database.importFrom has no effect, because %s "+
-		"already exists and was not imported from Cluster %s. To use its data, remove the field. Otherwise import "+
-		"into a second Application, and refer to that database with spec.database.secretRef",
+		"already exists and was not imported from Cluster %s. To use the existing data, remove the field. Otherwise "+
+		"import into a second Application, and refer to that database with spec.database.secretRef",
 		spec.Database(app).Ref, source)
 }

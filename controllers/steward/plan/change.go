@@ -139,15 +139,16 @@ func (c comparison) ignoredRestores(ref kinds.Ref) (warnings []warning.Warning) 
 func (c comparison) changeRisks(ref kinds.Ref, change *preview.Change) []warning.Warning {
 	switch policy := change.Object.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy]; {
 	case change.Touches("metadata.annotations."+v1alpha1.AnnotationDeletionPolicy) && policy == string(v1alpha1.RetentionDelete):
-		return []warning.Warning{warning.Data("its data will be destroyed when it is removed from the spec or the " +
-			"Application is deleted")}
+		return []warning.Warning{warning.Data("the deletion policy changes to Delete, so this object and its data " +
+			"will be destroyed when it is removed from the spec or the Application is deleted")}
 	case slices.Contains(kinds.Routes, ref.Kind) && change.Action != preview.Unchanged:
 		return c.routeWarnings()
 	case ref.Kind == kinds.RabbitmqCluster && c.queueGrows(change):
 		return []warning.Warning{warning.Hint(queue.GrowAdvice)}
 	case ref.Kind == kinds.ServiceAccount && change.Touches("metadata.annotations") && !c.stored.Spec.Suspended:
-		return []warning.Warning{warning.Hint("changes to its annotations, such as an IAM role, may apply only to "+
-			"new pods. Unless this plan restarts all pods, run afterwards: kubectl terdut restart -n %s %s",
+		return []warning.Warning{warning.Hint("changes to the ServiceAccount's annotations, such as an IAM role, may "+
+			"apply only to new pods. Unless this plan restarts all pods, restart them afterwards: "+
+			"kubectl terdut restart -n %s %s",
 			c.stored.Namespace, c.stored.Name)}
 	}
 	return nil

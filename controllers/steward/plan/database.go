@@ -21,14 +21,15 @@ func (c comparison) shrinkHints(ref kinds.Ref) (hints []warning.Warning) {
 	oldMemory := spec.Sizes[before.Size].Memory
 	newMemory := spec.Sizes[after.Size].Memory
 	if spec.QuantityBytes(newMemory) < spec.QuantityBytes(oldMemory) {
-		hints = append(hints, warning.Hint("its memory decreases from %s to %s. To keep it, set spec.database.size to %s",
+		hints = append(hints, warning.Hint("the database's memory decreases from %s to %s. To keep the current "+
+			"memory, set spec.database.size to %s",
 			oldMemory, newMemory, before.Size))
 	}
 	oldLimit := cmp.Or(before.MaxConnections, database.DefaultConnections)
 	newLimit := cmp.Or(after.MaxConnections, database.DefaultConnections)
 	if newLimit < oldLimit {
-		hints = append(hints, warning.Hint("its connection limit decreases from %d to %d. To keep it, set "+
-			"spec.database.maxConnections to %[1]d", oldLimit, newLimit))
+		hints = append(hints, warning.Hint("the database's connection limit decreases from %d to %d. To keep the "+
+			"current limit, set spec.database.maxConnections to %[1]d", oldLimit, newLimit))
 	}
 	return hints
 }

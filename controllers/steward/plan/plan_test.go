@@ -124,7 +124,8 @@ func TestPreview(t *testing.T) {
 		},
 		"a database loses its protection": {
 			"database: {}", "database: {deletionPolicy: Delete}",
-			actions{"Cluster shop-db": "changed; its data will be destroyed when it is removed from the spec or the Application is deleted"},
+			actions{"Cluster shop-db": "changed; the deletion policy changes to Delete, so this object and its data " +
+				"will be destroyed when it is removed from the spec or the Application is deleted"},
 		},
 		"a database is destroyed": {
 			web + "database: {deletionPolicy: Delete}\nnetwork: {}", "database: null",

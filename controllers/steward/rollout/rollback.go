@@ -62,15 +62,16 @@ func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snaps
 	switch {
 	case choice.Rejection != "":
 		choice.Held = status.Stalled("", v1alpha1.ReasonRollbackRefused,
-			"the rollback is rejected because revision %d cannot run: %s. Revision %[1]d was meant to run instead of "+
-				"revision %[3]d, %[4]s",
+			"the rollback is rejected because revision %d cannot run: %s. The operator tried to roll back from "+
+				"revision %d, %s",
 			choice.RollbackTo, choice.Rejection, choice.Wanted.Number, cause)
 	case snap.Migration.Running():
 		choice.Held = spec.Progressing("the migration to finish before rolling back to revision %d", choice.RollbackTo)
 	default:
 		id := cmp.Or(choice.appliedID(choice.RollbackTo), snap.Revisions.History.Find(choice.RollbackTo).ID)
 		choice.Run = revision.Key{Number: choice.RollbackTo, ID: id}
-		choice.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "revision %d runs instead of revision %d, %s",
+		choice.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "the Application is rolled back: revision %d runs "+
+			"instead of revision %d, %s",
 			choice.RollbackTo, choice.Wanted.Number, cause)
 	}
 }

@@ -34,8 +34,9 @@ func (k *AnnotationKeys) check() error {
 				"complete keys without wildcards, such as traefik.ingress.kubernetes.io/router.middlewares", key)
 		}
 		if IsReservedAnnotation(key) {
-			return fmt.Errorf("--steward-route-annotation-keys is invalid: %q is reserved. Remove this key, because "+
-				"the operator manages its own annotations and those that select the class or certificate of an Ingress",
+			return fmt.Errorf("--steward-route-annotation-keys is invalid: %q is reserved. Remove this key from the "+
+				"flag. Applications may not set the operator's own annotations, or annotations that select the class "+
+				"or certificate of an Ingress",
 				key)
 		}
 	}

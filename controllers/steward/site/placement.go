@@ -56,11 +56,12 @@ func checkToleration(t *corev1.Toleration) error {
 	case t.Operator != "" && t.Operator != corev1.TolerationOpEqual && !anyValue:
 		return errors.New("set operator to Equal or Exists")
 	case t.Key == "" && !anyValue:
-		return errors.New("set a key, or set operator to Exists")
+		return errors.New("the toleration has no key: set a key, or set operator to Exists")
 	case t.Key != "" && len(validation.IsQualifiedName(t.Key)) > 0, len(validation.IsValidLabelValue(t.Value)) > 0:
 		return errors.New("key and value must follow the syntax of Kubernetes labels")
 	case t.Value != "" && anyValue:
-		return errors.New("remove the value, or set operator to Equal")
+		return errors.New("a toleration with the operator Exists cannot have a value: remove the value, or set " +
+			"operator to Equal")
 	case t.Effect != "" && !slices.Contains(effects, t.Effect):
 		return fmt.Errorf("set effect to one of %v", effects)
 	case t.TolerationSeconds != nil && t.Effect != corev1.TaintEffectNoExecute:

@@ -42,7 +42,7 @@ func (p Process) CheckSidecars() *status.Error {
 			}
 			if OffersNumber(taken, port.ContainerPort) || OffersNumber(taken, port.ServicePort) {
 				return status.Stalled("", v1alpha1.ReasonInvalid,
-					"spec.%s.ports[%s] needs a number that the Service already offers for another port in the pod. "+
+					"spec.%s.ports[%s] would use the same port number on the Service as another port in the pod. "+
 						"Choose another servicePort", s.Field, port.Name)
 			}
 			taken = append(taken, port)

@@ -42,8 +42,8 @@ func checkAbsentJoins(expr parser.Expr) (err error) {
 		}
 		left, right := namespaceSourcesOf(join.LHS), namespaceSourcesOf(join.RHS)
 		if (left.absent && right == namespaceSources{}) || (right.absent && left == namespaceSources{}) {
-			err = fmt.Errorf("the result of absent has the namespace label here, so %q would never match a condition "+
-				"without labels: write %q", join.Op.String(), join.Op.String()+" on ()")
+			err = fmt.Errorf("in this expression, the result of absent() has a namespace label, so %q would never "+
+				"match it with an operand that has no labels: write %q", join.Op.String(), join.Op.String()+" on ()")
 		}
 		return nil
 	})

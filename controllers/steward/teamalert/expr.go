@@ -81,7 +81,7 @@ func checkResult(expr parser.Expr) error {
 			"rate(errors_total[5m]) > 0", parser.DocumentedType(expr.Type()))
 	}
 	if comparison, ok := withoutParentheses(expr).(*parser.BinaryExpr); ok && comparison.ReturnBool {
-		return errors.New("the alert would fire even if the comparison is false: remove bool")
+		return errors.New("the bool modifier makes the alert fire even if the comparison is false: remove bool")
 	}
 	return nil
 }
@@ -100,12 +100,13 @@ func (c *checker) Visit(node parser.Node, path []parser.Node) (parser.Visitor, e
 // checkNode checks one node of the syntax tree, but not its children. The path parameter lists the node's ancestors.
 func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	if len(path) >= maxDepth {
-		return fmt.Errorf("the expression is nested more than %d deep: split it into several alerts", maxDepth)
+		return fmt.Errorf("the expression is nested more than %d levels deep: split it into several alerts", maxDepth)
 	}
 	switch n := node.(type) {
 	case *parser.VectorSelector:
 		if n.Anchored || n.Smoothed {
-			return fmt.Errorf("%s lacks the modifiers anchored and smoothed: write the alert without them", oldest)
+			return fmt.Errorf("alerts must work on %s, which lacks the modifiers anchored and smoothed: write the "+
+				"alert without them", oldest)
 		}
 		return cmp.Or(c.confineSelector(n, path), checkOffset(n.OriginalOffset), checkLiteral(n.OriginalOffsetExpr))
 	case *parser.MatrixSelector:
@@ -126,7 +127,7 @@ func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	case *parser.ParenExpr, *parser.UnaryExpr, *parser.StringLiteral:
 		return nil
 	}
-	return fmt.Errorf("%s lacks this syntax: write the alert without it", oldest)
+	return fmt.Errorf("alerts must work on %s, which lacks this syntax: write the alert without it", oldest)
 }
 
 // checkLabelFunction validates the arguments of label_replace and label_join. The parser does not check them, so
@@ -148,7 +149,7 @@ func checkBinary(expr *parser.BinaryExpr) error {
 	// Reject "Inf ^ x". The PromQL printer would add another plus sign before Inf each time the expression is checked.
 	// A rule that is kept after an invalid edit is checked in every reconcile, so it would never stop changing.
 	if base, ok := expr.LHS.(*parser.NumberLiteral); ok && expr.Op == parser.POW && math.IsInf(base.Val, 1) {
-		return errors.New("a power of Inf needs parentheses: write (Inf)")
+		return errors.New("the ^ operator needs parentheses around Inf on its left side: write (Inf)")
 	}
 	matching := cmp.Or(expr.VectorMatching, &parser.VectorMatching{})
 	return cmp.Or(checkOperation(expr.Op.String()), checkGrouping(matching.MatchingLabels), checkGrouping(matching.Include))
@@ -156,7 +157,7 @@ func checkBinary(expr *parser.BinaryExpr) error {
 
 func checkOperation(name string) error {
 	if !slices.Contains(operations, name) {
-		return fmt.Errorf("%s lacks %s: write the alert without it", oldest, name)
+		return fmt.Errorf("alerts must work on %s, which lacks %s: write the alert without it", oldest, name)
 	}
 	return nil
 }
@@ -164,7 +165,8 @@ func checkOperation(name string) error {
 func checkLabels(names ...string) error {
 	for _, name := range names {
 		if !labelName.MatchString(name) {
-			return fmt.Errorf("%s refuses the label %q: use letters, digits and underscores", oldest, name)
+			return fmt.Errorf("%s does not accept the label %q: in a label name, use only letters, digits and "+
+				"underscores", oldest, name)
 		}
 	}
 	return nil
@@ -175,7 +177,8 @@ func checkLabels(names ...string) error {
 func checkGrouping(names []string) error {
 	for _, name := range names {
 		if slices.Contains([]string{"inf", "nan", "without"}, strings.ToLower(name)) {
-			return fmt.Errorf("%s takes the label %q for a keyword: rename it with label_replace", oldest, name)
+			return fmt.Errorf("%s reads the label name %q as a keyword: rename the label with label_replace",
+				oldest, name)
 		}
 	}
 	return checkLabels(names...)
@@ -185,7 +188,7 @@ func checkGrouping(names []string) error {
 // of a literal duration nil.
 func checkLiteral(durations ...*parser.DurationExpr) error {
 	if cmp.Or(durations...) != nil {
-		return fmt.Errorf("%s cannot compute a duration: write it out, such as 10m", oldest)
+		return fmt.Errorf("%s does not support arithmetic in a duration: write a fixed duration such as 10m", oldest)
 	}
 	return nil
 }

@@ -40,9 +40,11 @@ func checkRange(length time.Duration, path []parser.Node) error {
 	case length < time.Second:
 		return errors.New("the range is less than a second: use a range such as 5m")
 	case length > maxRangeDays*day-outerLength:
-		return fmt.Errorf("the range, with the subqueries around it, is more than %dd: shorten it", maxRangeDays)
+		return fmt.Errorf("this range and the ranges of the enclosing subqueries add up to more than %dd: shorten them",
+			maxRangeDays)
 	case length > maxReadDays*day/time.Duration(steps):
-		return fmt.Errorf("the range is read in %d steps, which is more than %dd in all: shorten it, or use a longer step",
+		return fmt.Errorf("the subquery reads this range in each of its %d steps, which adds up to more than %dd of "+
+			"data: shorten the range, or use a longer step",
 			steps, maxReadDays)
 	}
 	return nil
@@ -56,7 +58,8 @@ func checkSubquery(subquery *parser.SubqueryExpr, path []parser.Node) error {
 		return err
 	}
 	if _, steps := subqueriesIn(append(slices.Clone(path), subquery)); steps > maxSteps {
-		return fmt.Errorf("the subquery, with the subqueries around it, has more than %d steps: use a longer step", maxSteps)
+		return fmt.Errorf("the subquery has more than %d steps over its own range and the ranges of any enclosing "+
+			"subqueries: use a longer step", maxSteps)
 	}
 	return nil
 }
@@ -79,7 +82,7 @@ func subqueriesIn(path []parser.Node) (length time.Duration, steps int64) {
 // [oldest] supported Prometheus version would fail to load a rule with such an offset.
 func checkOffset(offset time.Duration) error {
 	if offset != 0 && (offset.Abs() < time.Second || offset.Abs() > maxReadDays*day) {
-		return fmt.Errorf("the offset is out of range: use 1s to %dd", maxReadDays)
+		return fmt.Errorf("the offset is out of range: use an offset between 1s and %dd", maxReadDays)
 	}
 	return nil
 }
@@ -90,7 +93,8 @@ func checkOffset(offset time.Duration) error {
 func (c *checker) countCopies(values int) error {
 	c.labelCopies *= max(values, 1)
 	if c.labelCopies > maxLabelCopies {
-		return fmt.Errorf("label_replace and label_join could copy a value more than %d times: join fewer values", maxLabelCopies)
+		return fmt.Errorf("the label_replace and label_join calls together could copy a label value more than %d "+
+			"times: join fewer values", maxLabelCopies)
 	}
 	return nil
 }

@@ -66,10 +66,12 @@ func checkPatterns(text string, patterns []pattern) error {
 // parseRegexp parses a regular expression, and rejects it unless every supported Prometheus version can compile it.
 func parseRegexp(text string) (*syntax.Regexp, error) {
 	if found := unportableRegexp.FindString(text); found != "" {
-		return nil, fmt.Errorf("%s may refuse %s in a regular expression: write it another way", oldest, found)
+		return nil, fmt.Errorf("%s may not support %s in a regular expression: rewrite the pattern without it",
+			oldest, found)
 	}
 	if wideFoldedRange.MatchString(text) {
-		return nil, errors.New("a range of characters is too large to ignore its case: remove (?i)")
+		return nil, errors.New("a character range in the regular expression is too large for case-insensitive " +
+			"matching: remove (?i)")
 	}
 	parsed, err := syntax.Parse(text, syntax.Perl)
 	if err == nil && heightOf(parsed) == maxRegexpHeight {

@@ -30,8 +30,9 @@ func (c *checker) confineSelector(selector *parser.VectorSelector, path []parser
 			continue
 		}
 		if written := m.String(); written != equality.String() && written != literalRegexp.String() {
-			return fmt.Errorf("an alert reads only its own namespace, here %s, and cannot use %s: for series of another "+
-				"namespace, ask the platform team for the alert. Series of %[1]s need no matcher", c.namespace, written)
+			return fmt.Errorf("an alert can query only its own namespace (%s), so it cannot use %s. Remove that "+
+				"matcher. To alert on another namespace, ask the platform team to create the alert",
+				c.namespace, written)
 		}
 		isConfined = true
 	}
@@ -58,9 +59,10 @@ func (c *checker) checkMetric(metric string) error {
 	c.selectors++
 	switch {
 	case metric == "":
-		return errors.New(`the selector names no metric: name one, as in up{job="shop"}`)
+		return errors.New(`the selector has no metric name: add one, as in up{job="shop"}`)
 	case metric == "ALERTS", metric == "ALERTS_FOR_STATE":
-		return fmt.Errorf("with %s, an alert can multiply its own series: use the expression of the other alert", metric)
+		return fmt.Errorf("the metric %s is not allowed, because an alert that queries it can keep creating new "+
+			"series from its own result. To depend on another alert, repeat that alert's expression", metric)
 	case c.selectors > maxSelectors:
 		return fmt.Errorf("the expression has more than %d selectors: split it into several alerts", maxSelectors)
 	}

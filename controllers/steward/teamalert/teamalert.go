@@ -55,7 +55,7 @@ type Alert struct {
 // expression again succeeds and does not change it.
 func Check(alert Alert, namespace string) (string, error) {
 	if slices.Contains(reservedNames, alert.Name) {
-		return "", errors.New("name: an alert of the platform has this name: choose another")
+		return "", errors.New("name: this name is reserved for one of the platform's alerts: choose another name")
 	}
 	expr, err := confine(alert.Expr, namespace)
 	if err != nil {
@@ -68,7 +68,8 @@ func Check(alert Alert, namespace string) (string, error) {
 		return "", fmt.Errorf("description, %w", err)
 	}
 	if size := ruleSize(expr, alert, namespace); size > maxBytes {
-		return "", fmt.Errorf("expr, summary and description make a rule of %d bytes: shorten them to %d", size, maxBytes)
+		return "", fmt.Errorf("expr, summary and description produce an alerting rule of %d bytes, but the limit is "+
+			"%d bytes: shorten them", size, maxBytes)
 	}
 	return expr, nil
 }

@@ -30,7 +30,7 @@ func checkTemplates(text string) error {
 		switch {
 		// YAML parsers reject these characters.
 		case unicode.IsControl(r) && !strings.ContainsRune("\t\r\n", r), r == '\ufffe', r == '\uffff':
-			return withPosition(text, i, fmt.Errorf("the character %U cannot be shown: remove it", r))
+			return withPosition(text, i, fmt.Errorf("the character %U is not printable: remove it", r))
 		case strings.HasPrefix(text[i:], "{{") && !permittedTemplate.MatchString(text[i:]):
 			return withPosition(text, i, errors.New("this template is not permitted: use {{ $value }}, {{ $value | humanize }}, "+
 				`{{ $value | printf "%.2f" }} or {{ $labels.name }}`))

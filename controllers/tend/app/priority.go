@@ -56,7 +56,8 @@ func (r *Reconciler) priorityQuota(
 		return quota, nil, nil
 	}
 	unlisted := warning.Hint("the sandbox still uses PriorityClass %s, which AppClass %s does not allow. Remove "+
-		"priorityClassName from its workloads, or ask the platform team to set priorityClasses",
+		"priorityClassName from its workloads, or ask the platform team to allow the class in the AppClass's "+
+		"priorityClasses",
 		strings.Join(sets.List(kept), ", "), box.Class.Name)
 	return quota, []warning.Warning{unlisted}, nil
 }

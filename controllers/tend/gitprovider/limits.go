@@ -17,7 +17,8 @@ var responseLimits = jsonlimit.Limits{Bytes: 16 << 20, Elements: maxElements}
 // CheckLength returns an error if the pages of a list together contain too many items.
 func CheckLength(items int) error {
 	if items > maxElements {
-		return fmt.Errorf("the Git server's list has more than %d items", maxElements)
+		return fmt.Errorf("the operator cannot process the Git server's response, because the returned list has more "+
+			"than %d items", maxElements)
 	}
 	return nil
 }

@@ -55,7 +55,8 @@ func (p *promoter) follow(ctx context.Context) error {
 	}
 	if promoted {
 		p.app.Status.Promotion.Request = next.Request
-		promotion.AddWarning(p.app.Status.Promotion, "(a later request opened no pull request, because Git has its image and answers)")
+		promotion.AddWarning(p.app.Status.Promotion, "(a later promotion request opened no pull request, because Git "+
+			"already has the same image, purpose and data scopes)")
 		p.w.Event(v1alpha1.ReasonPromoted, "did not open a pull request, because the base branch already contains %s "+
 			"with the same purpose and data scopes", next.Snapshot.Image)
 		return nil
@@ -129,8 +130,8 @@ func (p *promoter) supersede(ctx context.Context) error {
 func (p *promoter) warnNotClosed(err error) {
 	p.leftover = "(remove branch " + p.app.Status.Promotion.Branch + " and its pull request yourself)"
 	promotion.AddWarning(p.app.Status.Promotion, p.leftover)
-	p.w.Warning(v1alpha1.EventPromotionClosed, "the operator could not clean up, so remove branch %s and its pull "+
-		"request yourself: %s",
+	p.w.Warning(v1alpha1.EventPromotionClosed, "the operator could not clean up after the promotion, so remove branch "+
+		"%s and its pull request yourself: %s",
 		p.app.Status.Promotion.Branch, status.Shorten(err.Error()))
 }
 

@@ -97,7 +97,7 @@ func (s Sandbox) CheckPause(project *ProjectSpec, applications []ArgoApplication
 	if !slices.ContainsFunc(project.SyncWindows, func(w SyncWindow) bool { return reflect.DeepEqual(w, DenySyncs[0]) }) {
 		return status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonPauseNotHeld,
 			"AppProject %s lacks the deny window that stops Argo CD from syncing into the suspended sandbox. Make "+
-				"sure that no other tool changes its syncWindows", s.Name())
+				"sure that no other tool changes the AppProject's syncWindows", s.Name())
 	}
 	for _, a := range applications {
 		automated := a.SyncPolicy.Automated != nil && ptr.Deref(a.SyncPolicy.Automated.Enabled, true)

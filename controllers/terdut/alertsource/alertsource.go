@@ -109,8 +109,9 @@ func (m *member) warnOfOlderKey() {
 		return
 	}
 	olderKey := warning.Data(
-		"an older integration already uses the name %q, so this one is named %q. If the server was restored from a "+
-			"backup, a key that had been replaced is valid again. Delete the older integration on the server",
+		"an older integration already uses the name %q, so this alert source's integration is named %q. If the server "+
+			"was restored from a backup, the older integration's key is valid again even though it had been replaced. "+
+			"Delete the older integration on the server",
 		m.source.Spec.Name, m.Provisional())
 	m.w.Warn(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict, olderKey)
 }

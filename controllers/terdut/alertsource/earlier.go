@@ -123,7 +123,8 @@ func (m *member) restoreKey(ctx context.Context, secret *corev1.Secret, listed [
 		return nil, err
 	}
 	m.w.Warning(v1alpha1.EventRotated,
-		"the webhook has its earlier URL and key again (integration %d). Every system that has switched to the newer "+
-			"key must reload Secret %q", earlier.owner.ID, secret.Name)
+		"an earlier integration is back on the server, so the webhook has its earlier URL and key again "+
+			"(integration %d). Every system that has switched to the newer key must reload Secret %q",
+		earlier.owner.ID, secret.Name)
 	return secret, nil
 }

@@ -53,8 +53,8 @@ func (m *member) revokeAgain(ctx context.Context, listed []terdutapi.Integration
 		if err = m.Delete(ctx, o); err != nil {
 			return nil, err
 		}
-		m.w.Warning(v1alpha1.EventRevoked, "deleted integration %d again. Its key had been replaced, and was valid "+
-			"again because the server was restored from a backup", o.ID)
+		m.w.Warning(v1alpha1.EventRevoked, "deleted integration %d again, because restoring the server from a backup "+
+			"had made its replaced key valid again", o.ID)
 	}
 	return rest, nil
 }

@@ -83,7 +83,7 @@ func explainRejection(e *terdutapi.Error, sent specContent, doing string) *statu
 			doing, detail, v1alpha1.AnnotationReconcile)
 	case isInvalid && e.Method != http.MethodDelete:
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonInvalid,
-			"cannot %s because the server rejected the request%s. The server may expect another format. "+
+			"cannot %s because the server rejected the request%s. The server may expect a different request format. "+
 				status.CheckServer, doing, detail)
 	}
 	return status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer,

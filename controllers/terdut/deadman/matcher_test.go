@@ -94,7 +94,7 @@ func TestNeedlessQuotesAreReplacedOnce(t *testing.T) {
 			f.Expect(f.Remote.Switches(team)).To(ConsistOf(HaveField("Matcher", "alertname=Watchdog")))
 			f.Expect(sw.Status.Applied.Matcher).To(Equal("alertname=Watchdog"))
 			f.Expect(f.TakeEvents()).To(And(HaveEach(HavePrefix("Normal")),
-				ContainElement(`Normal Updated updated matcher of dead man's switch "dog" by replacing it (new ID 3, previous ID 1)`)))
+				ContainElement(`Normal Updated updated matcher of dead man's switch "dog" by replacing the object on the server (new ID 3, previous ID 1)`)))
 		})
 	}
 }

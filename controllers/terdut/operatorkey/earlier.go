@@ -80,8 +80,9 @@ func (k *Keeper) tryEarlier(ctx context.Context, w *status.Writer, server *v1alp
 		return false, err
 	}
 	w.Warning(v1alpha1.EventDatabaseChanged,
-		"the server has returned to its earlier database, so the operator uses its key for that database again. Users, "+
-			"schedules and incidents that were created in the meantime remain in the other database")
+		"the server has returned to its earlier database, so the operator has switched back to the API key for that "+
+			"database. Users, schedules and incidents that were created in the meantime remain in the database that "+
+			"the server no longer uses")
 	return true, nil
 }
 

@@ -135,9 +135,9 @@ func (k *Keeper) withdraw(
 	}
 	if ring.key == exposed {
 		w.Warning(v1alpha1.ReasonSharedIdentity,
-			"a namespace loses its copy of the operator's API key, but that key stays valid because the server "+
-				"cannot issue a replacement. Put a new administrator key into the Secret that adminKeySecretRef "+
-				"refers to, and then revoke the old key on the server")
+			"the operator is removing the copy of its API key from a namespace, but that key stays valid because the "+
+				"server cannot issue a replacement. Put a new administrator key into the Secret that "+
+				"adminKeySecretRef refers to, and then revoke the old key on the server")
 	}
 	return nil
 }

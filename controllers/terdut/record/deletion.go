@@ -81,7 +81,8 @@ func resetDeletion(ctx context.Context, w *status.Writer, resource Resource) err
 		return err
 	}
 	w.Event(v1alpha1.EventUpdated, "changed spec.deletionPolicy from its former default to Orphan, so deleting this "+
-		"resource leaves its object on the server. To delete the object too, write Delete in the manifest")
+		"resource leaves its object on the server. To delete the object too, set spec.deletionPolicy to Delete in the "+
+		"manifest")
 	if err = w.RefreshSameSpec(ctx); err != nil {
 		return err
 	}

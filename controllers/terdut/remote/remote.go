@@ -74,7 +74,7 @@ func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind
 
 // errUnsettled is the cause of the error that is returned when a reconcile reaches maxSteps. Giving that error a cause
 // ensures that it is retried with backoff.
-var errUnsettled = errors.New("the object still differs from its desired state after several updates")
+var errUnsettled = errors.New("the object on the server still differs from its desired state after several updates")
 
 // converge runs one step at a time until there is nothing left to do on terdut-server. It returns an error if that
 // takes maxSteps steps or more.
@@ -481,7 +481,7 @@ func (r *reconciler) update(ctx context.Context) error {
 			"fields: %s",
 			r.desired.Noun, r.desired.Name, strings.Join(fields, ", "))
 	case r.current.ID != before.ID:
-		r.w.Event("Updated", "updated %s of %s %q by replacing it (new ID %d, previous ID %d)",
+		r.w.Event("Updated", "updated %s of %s %q by replacing the object on the server (new ID %d, previous ID %d)",
 			strings.Join(fields, ", "), r.desired.Noun, r.desired.Name, r.current.ID, before.ID)
 	default:
 		r.w.Event("Updated", "updated %s of %s %q", strings.Join(fields, ", "), r.desired.Noun, r.desired.Name)

@@ -47,7 +47,8 @@ func undeletable(err error) *undeletableError {
 // because the server cannot delete its service account.
 func (e *undeletableError) notRevoked() error {
 	return status.Waiting(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-		"the team's API key is still valid because %v. Ask the server's administrator to remove that account", e).Because(e)
+		"the team's API key is still valid because %v. To revoke the key, ask the server's administrator to remove "+
+			"that service account", e).Because(e)
 }
 
 // notReplaced returns a status error for a team that needs a new API key, but whose old service account cannot be
@@ -58,15 +59,15 @@ func (e *undeletableError) notRevoked() error {
 func (e *undeletableError) notReplaced(team *v1alpha1.TerdutTeam) error {
 	if ptr.Deref(e.account.TeamID, 0) != teamID(team) {
 		return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-			"the team does not receive an API key because %v. That account is not reused because it may have access "+
-				"to other teams. "+
+			"the team does not receive an API key because %v. The operator does not reuse that service account, "+
+				"because it may have access to other teams. "+
 				status.CheckServer, e).Because(e)
 	}
 	return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
 		"the team's API key cannot be revoked or replaced because %v. If your tools need a key, ask the server's "+
-			"administrator to create one with %s. Store it under %q in Secret %q, and give the Secret the label "+
-			"%s=%s and the annotation %s=%d. The operator detects the key at the next resync, or when the %s "+
-			"annotation changes",
+			"administrator to create one with the API request %s. Store the new key in the %q entry of Secret %q. "+
+			"Then add the label %s=%s and the annotation %s=%d to that Secret. The operator detects the key at the "+
+			"next resync, or when you change the TerdutTeam's %s annotation",
 		e, wire.Fill(wire.CreateServiceAccountKey, fmt.Sprint(e.account.ID)), v1alpha1.KeyKey, teamSecretName(team).Name,
 		v1alpha1.LabelCredentials, v1alpha1.CredentialsOfTeam, v1alpha1.AnnotationObjectID, e.account.ID,
 		v1alpha1.AnnotationReconcile).Because(e)
@@ -100,8 +101,8 @@ func (k *kind) deleteWithAccount(ctx context.Context, cause *undeletableError) e
 	}
 	left, err := ownAccounts(ctx, k.team, k.at.Server)
 	if len(left) > 0 {
-		k.w.Warning(v1alpha1.EventOrphaned, "the team was deleted, but %v. Ask the server's administrator to remove "+
-			"that account", cause)
+		k.w.Warning(v1alpha1.EventOrphaned, "the team was deleted, but its service account remains because %v. Ask "+
+			"the server's administrator to remove that account", cause)
 	}
 	return err
 }

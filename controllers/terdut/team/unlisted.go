@@ -83,8 +83,8 @@ func (k *kind) undoCreation(ctx context.Context, teams []terdutapi.Team) (undone
 		if err = k.at.DeleteTeam(ctx, recorded.ID); err != nil {
 			return false, err
 		}
-		k.w.Event(v1alpha1.EventDeleted, "deleted the newly created team (ID %d) because the requested name is "+
-			"already in use", recorded.ID)
+		k.w.Event(v1alpha1.EventDeleted, "deleted the team that the operator had just created under a temporary name "+
+			"(ID %d), because the requested name is already in use", recorded.ID)
 	}
 	k.Store(remote.State{Current: k.lostRecord()})
 	return true, nil

@@ -65,7 +65,7 @@ func TestInvalidSidecarsBlockTheirProcess(t *testing.T) {
 		},
 		{
 			withSidecar("ports: [{name: web, containerPort: 8080, servicePort: 80}]"),
-			"sidecars[proxy].ports[web] needs a number that the Service already offers",
+			"sidecars[proxy].ports[web] would use the same port number on the Service",
 		},
 		{withSidecar("files: {/a: b}, secretFiles: {/a/: b}"), "spec.workload.sidecars[proxy] mounts /a twice"},
 		{
