@@ -28,7 +28,7 @@ func (p *plugin) convert() *cobra.Command {
 		Long: "Print an Application for each Deployment, CronJob and StatefulSet with one pod in a manifest, or for a live\n" +
 			"Deployment. The command renders each Application as the operator would, and lists on standard error how the\n" +
 			"result differs from the original. It changes nothing in the cluster.\n" +
-			"The exit code is 2 if a function is lost. The Applications are still printed.",
+			"The exit code is 2 if a feature is lost. The Applications are still printed.",
 		Example: `  # Convert a chart with its production values
   helm template ./blog -f production.yaml | kubectl terdut convert -f - --team web --owner web@example.com >blog.yaml
 
