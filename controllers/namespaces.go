@@ -74,8 +74,9 @@ func (c *NamespaceCheck) AwaitChange(ctx context.Context, skipped []string) erro
 		case err != nil:
 			ctrl.LoggerFrom(ctx).Error(err, "Failed to check the watched namespaces")
 		case !slices.Equal(unreadable, skipped):
-			return fmt.Errorf("the operator exits so that it can restart with an updated list of namespaces to watch. "+
-				"The namespaces that it may not read were %v at startup, and are now %v", skipped, unreadable)
+			return fmt.Errorf("the operator's permissions in the watched namespaces have changed, so the operator "+
+				"exits in order to restart. Unreadable namespaces at startup: %v. Unreadable namespaces now: %v",
+				skipped, unreadable)
 		}
 	}
 }

@@ -36,7 +36,7 @@ func Upgrade(ctx context.Context, c client.Client, crds []*unstructured.Unstruct
 		// so the retry compares the versions again.
 		err := retry.RetryOnConflict(retry.DefaultRetry, func() error { return upgrade(ctx, c, bundled, create) })
 		if err != nil {
-			return fmt.Errorf("upgrade CRD %s (remove --crds-upgrade to disable CRD upgrades): %w",
+			return fmt.Errorf("cannot upgrade CRD %s: %w. To skip CRD upgrades, remove --crds-upgrade",
 				bundled.GetName(), err)
 		}
 	}

@@ -149,7 +149,7 @@ func (a *Applier) takeObstacles(
 	whole := &unstructured.Unstructured{}
 	whole.SetGroupVersionKind(want.GroupVersionKind())
 	if err := a.Live.Get(ctx, client.ObjectKeyFromObject(want), whole); err != nil {
-		return false, fmt.Errorf("read the object to find the conflicting fields: %w", err)
+		return false, fmt.Errorf("cannot read the object to find the conflicting fields: %w", err)
 	}
 	fields := fieldsInTheWay(obstacles, want, whole)
 	if fields.Empty() {

@@ -96,11 +96,12 @@ func rewriteHosts(
 	}
 	if err != nil {
 		return status.Waiting(service.Condition, v1alpha1.ReasonApplyFailed,
-			"Secret %s points to the %s in another namespace, and the operator cannot update it. Correct the "+
-				"addresses in the Secret",
-			service.ManagedSecret, service.Block).Because(err)
+			"the addresses in Secret %s wrongly point to the %s in another namespace. The operator cannot update the "+
+				"Secret. Edit the Secret, and change the namespace in its addresses to %s",
+			service.ManagedSecret, service.Block, app.Namespace).Because(err)
 	}
-	w.Event(string(apply.Updated), "Updated Secret %s, which pointed to the %s in another namespace",
+	w.Event(string(apply.Updated), "Updated Secret %s so that its addresses point to the %s in this namespace "+
+		"instead of another namespace",
 		service.ManagedSecret, service.Block)
 	return status.ErrStale
 }

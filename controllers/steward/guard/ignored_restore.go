@@ -56,12 +56,12 @@ func CutoverWithoutRestore(app *v1alpha1.Application, snap *live.Snapshot) *stat
 		return spec.Progressing("%s to be deleted, so that it can be restored", database.Ref)
 	}
 	return status.Stalled("", v1alpha1.ReasonRestoreIgnored,
-		"spec.database.restore would be ignored because %s already exists and contains older data, so the service "+
-			"keeps using the database of Secret %s. To return to that older data, remove spec.database.restore. To "+
-			"restore instead, stop the writers, back up the database that is in use, and specify that backup. Then, "+
-			"once no other Application uses the older data, ask the platform team to delete the older database: "+
-			"kubectl -n %s delete clusters.postgresql.cnpg.io %s",
-		database.Ref, current, app.Namespace, database.Name)
+		"spec.database.restore cannot be applied, because the target of the restore, %s, already exists and contains "+
+			"older data. The service keeps using its current database (Secret %s). To move the service to the older "+
+			"data, remove spec.database.restore. To restore instead, stop all writes to the current database, back "+
+			"it up, and name the new backup in spec.database.restore. Then, once no other Application uses %s, ask "+
+			"the platform team to delete it: kubectl -n %s delete clusters.postgresql.cnpg.io %s",
+		database.Ref, current, database.Ref, app.Namespace, database.Name)
 }
 
 // databaseOfWorkload returns the name of the Secret from which the workload reads its database credentials. If the

@@ -144,9 +144,9 @@ func changedKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	now := sourceOf(app, snap, key)
 	if !userSets(app, snap, key.Name) && snap.Keys[now.Ref] == nil {
 		return status.Stalled("", v1alpha1.ReasonKeyLost,
-			"the key %s is no longer provided by %s, and existing data may be encrypted with it. Add the key there "+
-				"again. To move or replace the key instead, run: "+
-				"kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE && %[5]s",
+			"the key %s used to come from %s, but is now missing. Existing data may be encrypted with that key, so "+
+				"put the key back. Alternatively, store the old value or a new value in a separate Secret by "+
+				"running: kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE && %[5]s",
 			key.Name, was, app.Namespace, now.Name, acceptCommand(app, snap))
 	}
 	return status.Stalled("", v1alpha1.ReasonKeySourceChanged,

@@ -47,8 +47,8 @@ func WrongKey(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService
 		}
 		accepted[key.Name] = source
 		return status.Stalled("", v1alpha1.ReasonKeyLost,
-			"%s will not be restored, because the current key %s was not generated for the data in that backup. Put "+
-				"the key's original value into %s. To restore with the new key anyway, run: %s",
+			"the backup in %s will not be restored, because its data may be encrypted with an earlier value of the "+
+				"key %s. Put the key's original value into %s. To restore with the current value anyway, run: %s",
 			folder, key.Name, spec.KeySecret(app, key),
 			spec.AnnotateCommand(app, v1alpha1.AnnotationAcceptKeys, accepted.String()))
 	}

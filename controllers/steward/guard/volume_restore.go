@@ -132,8 +132,8 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 		return problem
 	case (isDeleted || !hasFailed) && restoreHasStalled(app, snap):
 		problem = status.Stalled("", v1alpha1.ReasonRestoreFailed,
-			"the restore of the volume from %s has failed, and is being retried because its Job was deleted. See "+
-				"kubectl -n %s logs job/%s", repository, app.Namespace, jobName)
+			"the restore of the volume from %s has failed. The failed Job was deleted, so the operator is retrying "+
+				"the restore. To follow the retry, run kubectl -n %s logs job/%s", repository, app.Namespace, jobName)
 		problem.After = live.ResticInterval
 		return problem
 	case isDeleted:

@@ -65,10 +65,10 @@ func (p *previewer) claimWarnings(ctx context.Context, o *outcome) (warnings []w
 			warnings = append(warnings, warning.Data("spec.workload.fsGroup can change the group of the existing files on "+
 				"the writable %s to %d, which also affects other pods that use the claim", claim, group))
 		case isWritable && o.app.Spec.Volume != nil:
-			warnings = append(warnings, warning.Data("some storage drivers change the group and SELinux labels of the "+
-				"files on the writable %s, because the pods' security settings for spec.volume also apply to that "+
-				"claim. To prevent this, remove writable from the mount, or mount the claim in an Application without "+
-				"spec.volume", claim))
+			warnings = append(warnings, warning.Data("%s is mounted with write access, so the pods' security "+
+				"settings for spec.volume also apply to that claim. Some storage drivers then change the group and "+
+				"SELinux labels of the claim's files. To prevent this, remove the writable field from the mount, or "+
+				"mount the claim in an Application without spec.volume", claim))
 		}
 	}
 	return warnings

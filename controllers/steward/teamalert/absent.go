@@ -42,8 +42,8 @@ func checkAbsentJoins(expr parser.Expr) (err error) {
 		}
 		left, right := namespaceSourcesOf(join.LHS), namespaceSourcesOf(join.RHS)
 		if (left.absent && right == namespaceSources{}) || (right.absent && left == namespaceSources{}) {
-			err = fmt.Errorf("in this expression, the result of absent() has a namespace label, so %q would never "+
-				"match it with an operand that has no labels: write %q", join.Op.String(), join.Op.String()+" on ()")
+			err = fmt.Errorf("the two sides of %q can never match, because the absent() side has a namespace label "+
+				"and the other side has no labels: write %q", join.Op.String(), join.Op.String()+" on ()")
 		}
 		return nil
 	})

@@ -105,8 +105,8 @@ func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	switch n := node.(type) {
 	case *parser.VectorSelector:
 		if n.Anchored || n.Smoothed {
-			return fmt.Errorf("alerts must work on %s, which lacks the modifiers anchored and smoothed: write the "+
-				"alert without them", oldest)
+			return fmt.Errorf("the modifiers \"anchored\" and \"smoothed\" are not available in %s, the oldest "+
+				"supported version: write the alert without them", oldest)
 		}
 		return cmp.Or(c.confineSelector(n, path), checkOffset(n.OriginalOffset), checkLiteral(n.OriginalOffsetExpr))
 	case *parser.MatrixSelector:
@@ -127,7 +127,8 @@ func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	case *parser.ParenExpr, *parser.UnaryExpr, *parser.StringLiteral:
 		return nil
 	}
-	return fmt.Errorf("alerts must work on %s, which lacks this syntax: write the alert without it", oldest)
+	return fmt.Errorf("the expression uses syntax that is not available in %s, the oldest supported version: write "+
+		"the alert without that syntax", oldest)
 }
 
 // checkLabelFunction validates the arguments of label_replace and label_join. The parser does not check them, so
@@ -157,7 +158,8 @@ func checkBinary(expr *parser.BinaryExpr) error {
 
 func checkOperation(name string) error {
 	if !slices.Contains(operations, name) {
-		return fmt.Errorf("alerts must work on %s, which lacks %s: write the alert without it", oldest, name)
+		return fmt.Errorf("%s, the oldest supported version, has no function or operator named %s: write the alert "+
+			"without it", oldest, name)
 	}
 	return nil
 }

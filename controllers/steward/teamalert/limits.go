@@ -43,8 +43,8 @@ func checkRange(length time.Duration, path []parser.Node) error {
 		return fmt.Errorf("this range and the ranges of the enclosing subqueries add up to more than %dd: shorten them",
 			maxRangeDays)
 	case length > maxReadDays*day/time.Duration(steps):
-		return fmt.Errorf("the subquery reads this range in each of its %d steps, which adds up to more than %dd of "+
-			"data: shorten the range, or use a longer step",
+		return fmt.Errorf("the subquery reads too much data. It has %d steps, and each step reads the whole range, "+
+			"so the total is more than %dd: shorten the range, or use a longer step",
 			steps, maxReadDays)
 	}
 	return nil
@@ -58,8 +58,8 @@ func checkSubquery(subquery *parser.SubqueryExpr, path []parser.Node) error {
 		return err
 	}
 	if _, steps := subqueriesIn(append(slices.Clone(path), subquery)); steps > maxSteps {
-		return fmt.Errorf("the subquery has more than %d steps over its own range and the ranges of any enclosing "+
-			"subqueries: use a longer step", maxSteps)
+		return fmt.Errorf("the subquery has more than %d steps: use a longer step. In a nested subquery, the steps "+
+			"also cover the ranges of the outer subqueries", maxSteps)
 	}
 	return nil
 }
@@ -93,8 +93,8 @@ func checkOffset(offset time.Duration) error {
 func (c *checker) countCopies(values int) error {
 	c.labelCopies *= max(values, 1)
 	if c.labelCopies > maxLabelCopies {
-		return fmt.Errorf("the label_replace and label_join calls together could copy a label value more than %d "+
-			"times: join fewer values", maxLabelCopies)
+		return fmt.Errorf("the label_replace and label_join calls could build a very long label. Together, they can "+
+			"repeat a label value more than %d times in the result: join fewer values in these calls", maxLabelCopies)
 	}
 	return nil
 }

@@ -34,8 +34,9 @@ func (r *Reconciler) priorityQuota(
 		return nil, nil, err
 	} else if !isWatched {
 		w.RequeueAfter(status.PollInterval)
-		return nil, []warning.Warning{warning.Data("the operator may not list PriorityClasses, so it cannot limit the " +
-			"priority of the sandbox's pods. Ask the platform team to update the role of the tend module")}, nil
+		return nil, []warning.Warning{warning.Data("the operator lacks an RBAC permission: it may not list " +
+			"PriorityClasses. It therefore cannot limit the priority of the sandbox's pods. Ask the platform team to " +
+			"update the role of the tend module")}, nil
 	}
 	classes := &schedulingv1.PriorityClassList{}
 	if err := r.Client.List(ctx, classes); err != nil {

@@ -152,7 +152,8 @@ func (r *pullRequest) observe(ctx context.Context) error {
 	}
 	accepted.Number, accepted.ApprovedBy = r.number, sets.List(approvals)
 	if others := promotion.DescribeOthers(r.pull, verdict); others != "" {
-		r.w.Warning(v1alpha1.EventOtherFilesMerged, "pull request %s was merged with %s. Review those files",
+		r.w.Warning(v1alpha1.EventOtherFilesMerged, "pull request %s was merged, and it also changed %s. Review the "+
+			"changes to those files",
 			r.pull.URL, others)
 	}
 	return promotion.Decide(accepted, r.pull, verdict)

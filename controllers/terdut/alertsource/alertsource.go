@@ -96,8 +96,8 @@ func (m *member) warnOfWebhookForm() {
 		return
 	}
 	checksAreOff := warning.Hint("the webhook URL has an unexpected format, so two checks are disabled. The operator " +
-		"cannot detect a wrong key when it adopts an integration, or a server that rejects alerts. To enable the " +
-		"checks, see docs/on-call/real-server.md")
+		"cannot verify the key of an integration that it adopts. It also cannot detect whether the server rejects " +
+		"alerts. To enable the checks, see docs/on-call/real-server.md")
 	m.w.Warn(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer, checksAreOff)
 }
 

@@ -123,8 +123,9 @@ func (m *member) restoreKey(ctx context.Context, secret *corev1.Secret, listed [
 		return nil, err
 	}
 	m.w.Warning(v1alpha1.EventRotated,
-		"an earlier integration is back on the server, so the webhook has its earlier URL and key again "+
-			"(integration %d). Every system that has switched to the newer key must reload Secret %q",
+		"integration %d, which this alert source used before, has reappeared on the server, for example after a "+
+			"database restore. The operator has switched the webhook back to that integration's URL and key. Every "+
+			"system that uses the newer key must reload Secret %q",
 		earlier.owner.ID, secret.Name)
 	return secret, nil
 }

@@ -53,8 +53,8 @@ func (m *member) revokeAgain(ctx context.Context, listed []terdutapi.Integration
 		if err = m.Delete(ctx, o); err != nil {
 			return nil, err
 		}
-		m.w.Warning(v1alpha1.EventRevoked, "deleted integration %d again, because restoring the server from a backup "+
-			"had made its replaced key valid again", o.ID)
+		m.w.Warning(v1alpha1.EventRevoked, "the server was restored from a backup, which brought back integration %d "+
+			"and its revoked key. The operator has deleted that integration again", o.ID)
 	}
 	return rest, nil
 }

@@ -23,8 +23,8 @@ func noEffect(route string, properties ...string) error {
 	if len(properties) == 0 {
 		return nil
 	}
-	return fmt.Errorf("the request %s had %w. The server accepted the request, but then returned no value or a "+
-		"different value for %q",
+	return fmt.Errorf("the request %s had %w. The server accepted the request, but then did not return the values "+
+		"that the operator had sent for %q",
 		wire.Masked(route), ErrNoEffect, properties)
 }
 

@@ -78,8 +78,8 @@ func explainRejection(e *terdutapi.Error, sent specContent, doing string) *statu
 	case isInvalid && sent != nothingOfSpec:
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonInvalid,
 			"cannot %s because the server rejected the request%s. Correct the problem in the spec or on the server. "+
-				"The operator retries at each resync, and when the %s annotation changes. It is also possible that "+
-				"the server expects a different request format. "+status.CheckServer,
+				"The operator retries at each resync. To retry sooner, change the %s annotation. If you find no "+
+				"mistake, the server may expect a different request format. "+status.CheckServer,
 			doing, detail, v1alpha1.AnnotationReconcile)
 	case isInvalid && e.Method != http.MethodDelete:
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonInvalid,

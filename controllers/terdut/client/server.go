@@ -301,7 +301,8 @@ func confirmDeleted[T any](ctx context.Context, l *list[T], route string, err er
 	}
 	item, err := readBack(ctx, l, match)
 	if match(&item) {
-		return fmt.Errorf("the request %s had %w. The server still lists the object that it was asked to delete",
+		return fmt.Errorf("the request %s had %w. The operator asked the server to delete an object, but the server "+
+			"still lists that object",
 			wire.Masked(route), ErrNoEffect)
 	}
 	return err

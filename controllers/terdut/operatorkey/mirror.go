@@ -135,9 +135,10 @@ func (k *Keeper) withdraw(
 	}
 	if ring.key == exposed {
 		w.Warning(v1alpha1.ReasonSharedIdentity,
-			"the operator is removing the copy of its API key from a namespace, but that key stays valid because the "+
-				"server cannot issue a replacement. Put a new administrator key into the Secret that "+
-				"adminKeySecretRef refers to, and then revoke the old key on the server")
+			"the operator is removing the copy of its API key from a namespace. Users of that namespace may have "+
+				"read the key, so the key should be replaced. However, the server cannot issue a new key, and the "+
+				"old key stays valid. Put a new administrator key into the Secret that adminKeySecretRef refers to, "+
+				"and then revoke the old key on the server")
 	}
 	return nil
 }

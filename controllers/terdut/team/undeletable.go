@@ -47,8 +47,8 @@ func undeletable(err error) *undeletableError {
 // because the server cannot delete its service account.
 func (e *undeletableError) notRevoked() error {
 	return status.Waiting(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-		"the team's API key is still valid because %v. To revoke the key, ask the server's administrator to remove "+
-			"that service account", e).Because(e)
+		"the team's API key should have been revoked, but it is still valid because %v. To revoke the key, ask the "+
+			"server's administrator to remove the key's service account", e).Because(e)
 }
 
 // notReplaced returns a status error for a team that needs a new API key, but whose old service account cannot be
@@ -95,8 +95,9 @@ func (k *kind) deleteWithAccount(ctx context.Context, cause *undeletableError) e
 	if record.IsListed(record.Of(k.team), teams) {
 		return status.Waiting(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
 			"the team remains on the server, and its API key is still valid because %v. Ask the server's "+
-				"administrator to remove that account, or set the annotation %s=true on this TerdutTeam to finish "+
-				"the deletion without revoking the key. To delete the team instead, set spec.deletionPolicy to Delete",
+				"administrator to remove the key's service account, or set the annotation %s=true on this TerdutTeam "+
+				"to finish the deletion without revoking the key. To delete the team instead, set "+
+				"spec.deletionPolicy to Delete",
 			cause, v1alpha1.AnnotationForceOrphan).Because(cause)
 	}
 	left, err := ownAccounts(ctx, k.team, k.at.Server)

@@ -151,6 +151,6 @@ func TestStatusNamesARetainedDatabaseInUse(t *testing.T) {
 		s.do("reconcile")
 		s.Expect(s.isReady()).To(BeTrue())
 		s.Expect(s.condition("WorkloadReady").Message).To(HaveSuffix("Cluster copy-db, is retained and no Application manages it, " +
-			"so it has no urgent alerts. Apply Application copy again with its spec.database"))
+			"so its urgent alerts are disabled. To enable them, apply Application copy again with its spec.database"))
 	})
 }

@@ -20,9 +20,9 @@ import (
 func WarnIfVolumeBackupsEnd(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) {
 	isWanted := spec.VolumeBackupSchedule(app, !snap.Site.NoVolumeBackups) != ""
 	if snap.Volume.Schedule != nil && isWanted && snap.VolumeBackupSchedule(app) == "" {
-		w.Warning(v1alpha1.EventSpecWarning, "the volume is no longer backed up. The Secret or ObjectStore for its "+
-			"backups is gone, and the operator cannot recreate it without the site setting volumeBackupSecret. Ask "+
-			"the platform team to set up volume backups again")
+		w.Warning(v1alpha1.EventSpecWarning, "the volume is no longer backed up. The Secret or ObjectStore that the "+
+			"backups need no longer exists. The operator cannot create a replacement, because volumeBackupSecret is "+
+			"missing from the site settings. Ask the platform team to set up volume backups again")
 	}
 }
 

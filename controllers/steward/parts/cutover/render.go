@@ -194,8 +194,8 @@ func protectionWarnings(app *v1alpha1.Application, facts *Facts) (all []warning.
 	if facts.usesRetained {
 		provider := spec.Provider(spec.Database(app).Secret)
 		all = append(all, warning.Data(
-			"the database, Cluster %s, is retained and no Application manages it, so it has no urgent alerts. Apply "+
-				"Application %s again with its spec.database to restore the alerts",
+			"the database, Cluster %s, is retained and no Application manages it, so its urgent alerts are disabled. "+
+				"To enable them, apply Application %s again with its spec.database",
 			v1alpha1.DatabaseName(provider), provider))
 	}
 	return all

@@ -81,8 +81,8 @@ func patchStoreRefs(
 		w.Event(string(apply.Updated), "Updated Cluster %s to write its backups to the archive %s in ObjectStore %s",
 			cluster.Name, refs.archive, refs.store)
 	default:
-		w.Event(string(apply.Updated), "Updated Cluster %s so that its completed restore no longer refers to "+
-			"ObjectStore %s",
+		w.Event(string(apply.Updated), "Updated Cluster %s so that it no longer names ObjectStore %s as the source "+
+			"of its restore. The restore has already finished",
 			cluster.Name, before.sourceStore)
 	}
 	return nil

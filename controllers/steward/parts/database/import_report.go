@@ -80,8 +80,10 @@ func importWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 func losses(app *v1alpha1.Application, source *Source, check *Check) (all []warning.Warning) {
 	found := check.findings()
 	if found == nil && check.Subject != nil {
-		all = append(all, warning.Hint("the import affects any unlogged tables, replication slots and other databases "+
-			"in Cluster %s. The status will list them once Job %s has reported them", source.Name, checkRef(app).Name))
+		all = append(all, warning.Hint("to finish the import, Cluster %s must be demoted to a replica. Any rows in "+
+			"unlogged tables and any replication slots are then lost, and the Cluster's other databases become "+
+			"read-only. Job %s looks for such tables, slots and databases, and the status will list them",
+			source.Name, checkRef(app).Name))
 	}
 	unlogged := map[string][]string{}
 	for _, entry := range found["unlogged"] {
@@ -120,8 +122,8 @@ func unloggedWarning(app *v1alpha1.Application, source *Source, database string,
 	}
 	sql := "ALTER TABLE " + strings.Join(tables, " SET LOGGED; ALTER TABLE ") + " SET LOGGED"
 	return warning.Data("the rows of the unlogged tables %s in database %s will be lost when the source Cluster is "+
-		"demoted to a replica. To keep them, first run: kubectl -n %s exec %s -c postgres -- psql -d %s -c %s. Then "+
-		"update this list with %s",
+		"demoted to a replica. To keep the rows, run this command before the demotion: kubectl -n %s exec %s -c "+
+		"postgres -- psql -d %s -c %s. Then, to refresh this warning, run %s",
 		named, database, app.Namespace, source.Status.CurrentPrimary, shellescape.Quote(database),
 		shellescape.Quote(sql), spec.RetryCommand(app))
 }

@@ -94,7 +94,7 @@ func replaceRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob,
 		missed.Status.LastScheduleTime.Time = scheduled.Round(time.Minute).Add(-time.Second)
 		err := apply.PatchStatusFrom(ctx, w.Client, cronJob, missed)
 		if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
-			return fmt.Errorf("schedule the run of CronJob %s again: %w", cronJob.Name, err)
+			return fmt.Errorf("cannot reschedule the run of CronJob %s: %w", cronJob.Name, err)
 		}
 	}
 	if err := apply.Delete(ctx, w.Client, job, apply.Background); err != nil {

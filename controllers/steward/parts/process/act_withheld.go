@@ -99,10 +99,10 @@ func (t *tracker) settle(ctx context.Context, recorded period, current live.Hash
 	// If only ConfigMap values have differed, no pod can hold the last copy of a Secret's value.
 	empty := slices.IndexFunc(uses, func(use spec.Use) bool { return use.Kind == kinds.Secret && t.snap.Keys[use.Ref].Len() == 0 })
 	if recorded.Values.Secrets != current.Secrets && empty >= 0 {
-		t.result.Warnings = append(t.result.Warnings, warning.Hint("these pods still use a Secret or ConfigMap value "+
-			"that was changed and then reverted: %s. They are not replaced automatically, because %s is missing or "+
-			"empty, so the pods may hold the last copy of its data. To replace them, run "+
-			"kubectl terdut restart -n %s %s",
+		t.result.Warnings = append(t.result.Warnings, warning.Hint("these pods still use a temporary value, which "+
+			"was written to a Secret or ConfigMap and then reverted: %s. They are not replaced automatically, "+
+			"because %s is missing or empty. The pods may hold the last copy of that Secret's data. To replace them "+
+			"anyway, run kubectl terdut restart -n %s %s",
 			strings.Join(outdated, ", "), uses[empty].Ref, t.app.Namespace, t.app.Name))
 		t.w.RequeueAfter(status.PollInterval)
 		return t.record(ctx, recorded)

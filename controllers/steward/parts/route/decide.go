@@ -186,9 +186,10 @@ func (d *Decision) checkKeptAnnotations(snap *live.Snapshot, facts *Facts) {
 		value, exists := existing[s.Key]
 		if (s.IsKept || s.IsRestored) && s.Key != "" && !snap.Site.PermitsAnnotation(s.Key) && (!exists || value != s.Value) {
 			d.Blocked = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
-				"the annotation %q was removed from spec.route, but the running pods may still need it, and the site "+
-					"settings do not permit the route to keep it. Revert the manifest to the running revision, or ask "+
-					"the platform team to permit the annotation",
+				"the annotation %q was removed from spec.route, but it may protect the version that is still "+
+					"running. The operator cannot keep the annotation on the route, because the site settings do not "+
+					"permit it. Revert the manifest to the running revision, or ask the platform team to permit the "+
+					"annotation",
 				status.Shorten(s.Key))
 		}
 	}

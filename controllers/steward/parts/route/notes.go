@@ -40,8 +40,8 @@ func ProtectionWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *F
 		case inSpec == nil:
 			warnings = append(warnings, warning.Data("removes any protection that %s provides", s))
 		case s.Key != "" && changesClass:
-			warnings = append(warnings, warning.Data("removes any protection that %s provides, unless the new "+
-				"ingress class also supports this annotation", s))
+			warnings = append(warnings, warning.Data("the route moves to another ingress class. If the new class "+
+				"does not support %s, the route loses any protection that the annotation provides", s))
 		case inSpec.Value != s.Value:
 			warnings = append(warnings, warning.Hint("changes any protection that %s provides", s))
 		}

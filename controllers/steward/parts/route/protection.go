@@ -229,8 +229,9 @@ func (d *Decision) earlyEndWarning(
 	if len(lost) == 0 {
 		return warning.Warning{}
 	}
-	return warning.Data("the route loses %s, although the release of revision %d has not succeeded. If the running "+
-		"version needs that protection, add it back to spec.route", lost, unserved)
+	return warning.Data("a protection is being removed early: the route loses %s, although the release of revision "+
+		"%d has not succeeded. The old version may therefore still be running. If that version needs the protection, "+
+		"add the protection back to spec.route", lost, unserved)
 }
 
 // isReleased reports whether the release of the given revision number is over, so that filters and annotations no

@@ -20,7 +20,7 @@ func TestClaimSize(t *testing.T) {
 		"too large to bind":   {"Pending", "0", "10Ti", "5Gi", "10Ti", "delete it"},
 		"does not shrink":     {"Bound", "5Gi", "5Gi", "1Gi", "5Gi", "cannot shrink"},
 		"growth is lowered":   {"Bound", "1Gi", "10Ti", "10Gi", "10Gi", ""},
-		"growth is withdrawn": {"Bound", "1Gi", "10Ti", "1Gi", "10Ti", "above the current capacity of 1Gi"},
+		"growth is withdrawn": {"Bound", "1Gi", "10Ti", "1Gi", "10Ti", "current capacity, which is 1Gi"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.New(t, stewardtest.Web+"volume: {storage: "+c.wanted+"}")

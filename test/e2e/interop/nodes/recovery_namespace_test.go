@@ -44,7 +44,7 @@ func applyGitFirst(ctx context.Context, t *team) {
 	t.apply(ctx, smallManifest(fmt.Sprintf("{version: %s, restore: {archive: %s}}", printed.Version, archive)))
 	cluster.Kubectl(ctx, "delete clusters.postgresql.cnpg.io shop-db -n", t.app.namespace())
 	Eventually(ctx, t.app.conditions).WithTimeout(time.Minute).
-		Should(haveCondition(steward.ConditionStalled, metav1.ConditionTrue, "SECRET_KEY was not generated for the data"))
+		Should(haveCondition(steward.ConditionStalled, metav1.ConditionTrue, "an earlier value of the key SECRET_KEY"))
 	Expect(t.app.hasNoCluster(ctx)).To(BeTrue())
 
 	t.run(ctx, startedEmpty.block("kubectl patch", "SAVED_VALUE", key))
