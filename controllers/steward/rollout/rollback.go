@@ -158,6 +158,9 @@ func checkStart(app *v1alpha1.Application, snap *live.Snapshot, record *revision
 			return reason
 		}
 	}
+	if problem := guard.CheckClaims(snap, spec.ClaimsOf(&snap.Revisions.Content.Processes[0])); problem != nil {
+		return problem.Message
+	}
 	return ""
 }
 
