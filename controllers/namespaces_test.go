@@ -55,8 +55,10 @@ func TestChangeOfNamespacesEndsTheOperator(t *testing.T) {
 	}{
 		"no change":              {map[string]error{"b": errForbidden}, Succeed()},
 		"the API server is down": {map[string]error{"b": errDown}, Succeed()},
-		"one returns":            {nil, MatchError(HaveSuffix("from [b] to []"))},
-		"another is lost":        {map[string]error{"a": errForbidden, "b": errForbidden}, MatchError(HaveSuffix("from [b] to [a b]"))},
+		"one returns":            {nil, MatchError(HaveSuffix("[b]. Unreadable namespaces now: []"))},
+		"another is lost": {
+			map[string]error{"a": errForbidden, "b": errForbidden}, MatchError(HaveSuffix("[b]. Unreadable namespaces now: [a b]")),
+		},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 3*namespacePoll)

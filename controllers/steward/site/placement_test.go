@@ -20,7 +20,7 @@ func TestDataNodes(t *testing.T) {
 		"pool=data":                                     "expected an object",
 		"selector: {pool: data}":                        `unknown field "selector"`,
 		"nodeSelector: {pool: a b}":                     "nodeSelector: ",
-		"tolerations: [{}]":                             "tolerations[0]: set a key",
+		"tolerations: [{}]":                             "tolerations[0]: the toleration has no key: set a key",
 		"tolerations: [{key: a=b}]":                     "syntax of Kubernetes labels",
 		"tolerations: [{key: a, operator: In}]":         "Equal or Exists",
 		"tolerations: [{value: a, operator: Exists}]":   "remove the value",
