@@ -106,7 +106,7 @@ func coexistenceScenarios() []scenario {
 	expectNoDependents := expectAbsent(shopAutoscaler, "HTTPRoute platform/shop", "PodDisruptionBudget platform/shop",
 		"Service platform/shop")
 	shared := start.and(
-		applyApplication("shop", "tier: development, database: {}, cache: {}"),
+		applyApplication("shop", "tier: development, database: {deletionPolicy: Delete}, cache: {}"),
 		applyApplication("worker",
 			webSpec+", database: {secretRef: {name: shop-db-app}}, cache: {secretRef: {name: shop-cache}}"),
 	)

@@ -173,10 +173,10 @@ func routeScenarios() []scenario {
 			name:   "certificate-lacks-a-hostname",
 			before: start.and(issueCertificateFor("a.example.com"), applyWithLogin),
 			steps: steps{
-				expectReady(shopApplication), expectMessageWithout("RouteReady", "lacks"),
+				expectReady(shopApplication), expectMessageWithout("RouteReady", "does not cover"),
 				patchRoute("hostnames: [a.example.com, b.example.com]"), expectReady(shopApplication),
 				expectMessage("RouteReady", "the certificate does not cover b.example.com,"),
-				issueCertificateFor("*.example.com"), expectMessageWithout("RouteReady", "lacks"),
+				issueCertificateFor("*.example.com"), expectMessageWithout("RouteReady", "does not cover"),
 			},
 		},
 		{

@@ -18,6 +18,11 @@ func serverScenarios() []scenario {
 		startServer(fullServer),
 		together(apply(namespacesYAML), apply(minimalServerYAML, dsnWithoutPassword, `podLabels: {ours: "1"}`)),
 	}
+	// A claim selects the Recreate strategy, which the API server rejects together with a user's rollingUpdate field.
+	withRecreateStrategy := labelled.and(
+		patch(terdutServer, "spec: {extraVolumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}"),
+		expectField("Deployment platform/terdut", "{.spec.strategy.type}", "Recreate"),
+	)
 	return []scenario{
 		{name: "install", steps: givenServer(fullServer, "Auto")},
 		{name: "install-today", steps: givenServer(currentServer, "Auto")},
@@ -66,7 +71,7 @@ func serverScenarios() []scenario {
 				remove("Service platform/terdut"), expectReady(terdutServer),
 			},
 		},
-		{name: "fields-of-others", before: labelled, steps: steps{
+		{name: "fields-of-others", before: withRecreateStrategy, steps: steps{
 			together(
 				patch("Deployment platform/terdut",
 					"spec: {strategy: {type: RollingUpdate}, template: {metadata: {annotations: {theirs: '1'}}}}"),

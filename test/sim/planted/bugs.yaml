@@ -175,11 +175,11 @@
     	return true, Patch(ctx, a.Client, live, func(o *metav1.PartialObjectMetadata) { o.ManagedFields = entries })
   foundBy: Faults/^fields-of-others$/^crash-after_@_K8S_patch_Deployment
 - name: policy-of-the-tier
-  what: Data that was kept so far is deleted because the tier is a lower one now.
+  what: Data without a deletion policy is deleted in the development tier.
   file: controllers/steward/spec/data.go
-  old: 'return cmp.Or(s.explicitPolicy, recorded)'
-  new: 'return cmp.Or(s.explicitPolicy, s.tierPolicy, recorded)'
-  foundBy: Scenarios/shop-tier-lowered
+  old: 'if s.Kind == kinds.Cluster && isTemporaryCopy(app) {'
+  new: 'if app.Spec.Tier == v1alpha1.TierDevelopment || (s.Kind == kinds.Cluster && isTemporaryCopy(app)) {'
+  foundBy: Scenarios/shop-in-development-keeps-data
 - name: application-goes-before-its-data
   what: An Application is released while its data are still being deleted.
   file: controllers/steward/application/application.go
@@ -454,7 +454,7 @@
   new: 'return true'
 - name: no-webhook-after-a-restore
   package: oncall
-  foundBy: Replay/^8$
+  foundBy: Replay/^20$
   what: A source stays without a webhook while an older integration has its name.
   file: controllers/terdut/alertsource/alertsource.go
   old: 'NameIsOptional: true'
