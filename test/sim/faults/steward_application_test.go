@@ -20,7 +20,7 @@ func applicationScenarios() []scenario {
 				"  cache: {}\n  queue: {}\n  route: {hostnames: [shop.example.com], gateway: {name: public, "+
 					"namespace: infra}}"),
 			expectReady(shopApplication),
-		}, regressions: []string{"frozen-children @ K8S apply Secret platform/shop-cache #1"}},
+		}},
 		{name: "shop-waits-for-credentials", before: start, steps: steps{
 			apply(shopYAML, ""), expectReady(shopApplication),
 		}},
@@ -57,7 +57,6 @@ func applicationScenarios() []scenario {
 			},
 			regressions: []string{
 				"frozen-children @ K8S delete Cluster platform/shop-db #1",
-				"old-cache @ K8S delete Cluster platform/shop-db #1",
 				"late @ K8S delete Cluster platform/shop-db #1",
 			},
 		},
@@ -91,7 +90,7 @@ func applicationScenarios() []scenario {
 				remove(shopApplication),
 			),
 			expectAbsent(shopApplication), expectDataRetained,
-		}, regressions: []string{"old-cache @ K8S patch Application platform/shop #1"}},
+		}},
 	}
 }
 

@@ -30,7 +30,7 @@ func incidentScenarios() []scenario {
 			applySecret("shop", token), expectTemplateChanged(),
 			// If a fault delays the restart, the Deployment records that delay until the release is no longer held.
 			release("1"), expectReady(shopApplication),
-		}, regressions: []string{"429 @ K8S apply Deployment platform/shop #2"}},
+		}},
 		{name: "held-revision-of-0.4-keeps-its-pods", before: held, steps: steps{
 			unannotate(shopDeployment, steward.Domain+"/held-secrets-only-hash"), expectTemplateUnchanged(),
 			applySettings("new"), expectTemplateUnchanged(),

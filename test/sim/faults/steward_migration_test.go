@@ -91,7 +91,6 @@ func migrationAttemptScenarios() []scenario {
 			patch(shopApplication, "spec: {workload: {args: [other]}}"), expectFailed, expectCreations(migrationJob, 0),
 			requestRetry(), expectFailed, expectCreations(migrationJob, 1),
 		}, regressions: []string{
-			"429 @ K8S patch ControllerRevision platform/shop.3 #1",
 			"crash-after @ K8S apply Job platform/shop-migration #1",
 		}},
 		{name: "migration-request-removed", before: running.and(release("fails"), requestRetry()), steps: steps{

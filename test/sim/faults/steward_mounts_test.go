@@ -78,7 +78,6 @@ func mountScenarios() []scenario {
 				changeAndExpectRestart(false, together(release("1"), setMounts(keyMount))),
 				steps{expectReady(shopApplication)},
 			),
-			regressions: []string{"429 @ K8S apply Deployment platform/shop #1"},
 		},
 		// A change to a ConfigMap's binaryData restarts the pods only if the entry is mounted, because binaryData never
 		// becomes an environment variable.

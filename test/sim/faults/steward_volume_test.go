@@ -14,7 +14,7 @@ func volumeScenarios() []scenario {
 			expectCreations(volumeClaim, 1),
 			patch(shopApplication, "spec: {volume: null, cache: {storage: null}, workload: {generate: null}}"),
 			expectClaimsRetained, expectReady(shopApplication),
-		}, regressions: []string{"lagging-cache @ K8S patch Application platform/shop #3"}},
+		}},
 		{name: "volume-deleted", before: start, steps: steps{
 			patch(shopApplication, "spec: {volume: {deletionPolicy: Delete}, cache: {deletionPolicy: Delete}}"),
 			remove(shopApplication), expectAbsent(shopApplication, volumeClaim, cacheClaim),

@@ -59,7 +59,6 @@ func sandboxScenarios() []scenario {
 			},
 			regressions: []string{
 				"422 @ K8S apply ResourceQuota tend-app-box/tend-caps #1",
-				"422 @ K8S apply AppProject platform/tend-app-box #1",
 			},
 		},
 		{

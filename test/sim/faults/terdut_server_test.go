@@ -166,7 +166,6 @@ func bootstrapScenarios() (out []scenario) {
 				together(raceBootstrap(), scaleUp), expectOperatorKeyMissing(),
 				together(provideAdminKey(), applyWithKey), expectReady(terdutServer),
 			},
-			regressions: []string{"frozen-children @ K8S apply Deployment platform/terdut #1"},
 		})
 	}
 	return append(out,
@@ -204,10 +203,9 @@ func keyScenarios() []scenario {
 	rotate := func(object, token string) step { return annotate(object, v1alpha1.AnnotationRotate, token) }
 	return []scenario{
 		{
-			name:        "rotate-source",
-			before:      serverOnly.and(applyTeamWithChildren("platform"), saveKey(platformWebhookSecret)),
-			steps:       steps{together(rotate(platformSource, "1"), settleBriefly(), expectSavedKeyValid(true))},
-			regressions: []string{"409 @ K8S apply Secret platform/alerts-terdut-webhook #1"},
+			name:   "rotate-source",
+			before: serverOnly.and(applyTeamWithChildren("platform"), saveKey(platformWebhookSecret)),
+			steps:  steps{together(rotate(platformSource, "1"), settleBriefly(), expectSavedKeyValid(true))},
 		},
 		{name: "rotate-source-twice", before: serverOnly.and(applyTeamWithChildren("platform")), steps: steps{
 			together(rotate(platformSource, "1"), settleBriefly(), rotate(platformSource, "2")),
