@@ -11,7 +11,8 @@
 // compares the final state with the reference.
 //
 //	go test ./test/sim/faults                                   each fault mode once for each type of request
-//	go test ./test/sim/faults -short                            a sample of those faults, and the regression faults
+//	go test ./test/sim/faults -short                            a sample of those faults
+//	go test ./test/sim/faults -run Regressions                  the faults that are proven to detect a planted bug
 //	go test ./test/sim/faults -run Scenarios/rename$ -v         one scenario without faults
 //	FULL=1 go test ./test/sim/faults -run Faults -timeout=1h    each fault mode at each request of each scenario
 //	go run ./test/sim/planted                                   checks that these tests detect planted bugs
@@ -29,7 +30,6 @@ import (
 	"os"
 	"regexp"
 	"runtime/debug"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -95,14 +95,8 @@ func TestFaults(t *testing.T) {
 	for _, s := range all {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
-			possible := referenceRun(t, &s).faults()
-			for _, name := range s.regressions {
-				if !slices.ContainsFunc(possible, func(f fault) bool { return f.String() == name }) {
-					t.Errorf("regression fault %q matches no request of the scenario: update its name", name)
-				}
-			}
-			for _, f := range possible {
-				if chosen(s.name, f) || slices.Contains(s.regressions, f.String()) {
+			for _, f := range referenceRun(t, &s).faults() {
+				if chosen(s.name, f) {
 					t.Run(f.String(), func(t *testing.T) { s.runWithFault(t, &f, &results) })
 				}
 			}
@@ -132,9 +126,6 @@ func (s *scenario) runWithFault(t *testing.T, f *fault, results *faultResults) {
 		r = s.execute(t, f)
 		r.verify(t, referenceRun(t, s), f)
 	})
-	if r.fault != nil && slices.Contains(s.regressions, f.String()) {
-		t.Fatal("the operator did not send the request, so this regression fault tests nothing: choose another one")
-	}
 	// Skip the test outside the synctest bubble, which would report a skipped test as passed.
 	if r.fault != nil {
 		t.Skip("the operator did not send the request, because the number of retries varies between runs")

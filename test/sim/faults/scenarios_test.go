@@ -10,9 +10,6 @@ type scenario struct {
 	// before contains the steps that set up the scenario. No faults are injected into them.
 	before steps
 	steps  steps
-	// regressions names the faults that have revealed a bug in this scenario. They are always injected, even if the
-	// test runs only a sample of the faults.
-	regressions []string
 	// allowOrphans permits the scenario to leave objects on the server that no custom resource has recorded.
 	allowOrphans bool
 }

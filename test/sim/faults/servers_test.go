@@ -106,9 +106,6 @@ func routeOf(req *http.Request) string {
 // withIDs replaces each path parameter in an API route template with {id}.
 func withIDs(template string) string { return wire.Fill(template, "{id}") }
 
-// firstCall returns the recorded name of the first request to an API route, such as "REST POST /api/teams #1".
-func firstCall(template string) string { return "REST " + withIDs(template) + " #1" }
-
 func jsonResponse(req *http.Request, answer func(*http.Request) (code int, content any)) *http.Response {
 	code, content := answer(req)
 	body, err := json.Marshal(content)

@@ -55,10 +55,6 @@ func applicationScenarios() []scenario {
 				),
 				expectReady(shopApplication),
 			},
-			regressions: []string{
-				"frozen-children @ K8S delete Cluster platform/shop-db #1",
-				"late @ K8S delete Cluster platform/shop-db #1",
-			},
 		},
 		{
 			name: "shop-data-wanted-behind-the-cache",

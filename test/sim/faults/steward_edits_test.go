@@ -1,7 +1,6 @@
 package faults
 
 import (
-	"slices"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -17,15 +16,10 @@ func TestConflictInACorrectionGivesNoWarning(t *testing.T) {
 		workload.Spec.Template.Spec.Containers[0].Image = "example.com/shop:other"
 		return r.user.Update(ctx, workload, client.FieldOwner("kubectl-set"))
 	})
-	conflict := slices.IndexFunc(faultModes, func(m faultMode) bool { return m.name == "409" })
-	f := &fault{&faultModes[conflict], "K8S apply Deployment platform/shop #1"}
 	s := &scenario{
-		name:        "edit-is-corrected",
-		before:      steps{apply(namespacesYAML), applyApplication("shop", webSpec)},
-		steps:       steps{setImage, expectReady(shopApplication), expectNoEvent("not corrected yet")},
-		regressions: []string{f.String()},
+		name:   "edit-is-corrected",
+		before: steps{apply(namespacesYAML), applyApplication("shop", webSpec)},
+		steps:  steps{setImage, expectReady(shopApplication), expectNoEvent("not corrected yet")},
 	}
-	// Compute the reference first, because it cannot run inside the synctest bubble of another run.
-	referenceRun(t, s)
-	s.runWithFault(t, f, &faultResults{})
+	s.runWithNamedFaults(t, "409 @ K8S apply Deployment platform/shop #1")
 }

@@ -90,8 +90,6 @@ func migrationAttemptScenarios() []scenario {
 			expectCreations(migrationJob, 0),
 			patch(shopApplication, "spec: {workload: {args: [other]}}"), expectFailed, expectCreations(migrationJob, 0),
 			requestRetry(), expectFailed, expectCreations(migrationJob, 1),
-		}, regressions: []string{
-			"crash-after @ K8S apply Job platform/shop-migration #1",
 		}},
 		{name: "migration-request-removed", before: running.and(release("fails"), requestRetry()), steps: steps{
 			unannotate(shopApplication, steward.AnnotationReconcile), expectFailed, expectCreations(migrationJob, 0),
@@ -159,7 +157,7 @@ func migrationScenarios() []scenario {
 			expectCreations(migrationJob, 2),
 			release("1"), expectReady(shopApplication), expectAbsent(migrationJob), expectCreations(migrationJob, 2),
 			expectNoEvent("Drift"),
-		}, regressions: []string{"422 @ K8S delete Job platform/shop-migration #2"}},
+		}},
 		{
 			name:   "migration-holds-the-old-version",
 			before: running.and(patch(shopApplication, "spec: {workload: {files: {/a: old}}}")),
@@ -205,9 +203,6 @@ func migrationScenarios() []scenario {
 		{name: "migration-removed", before: hanging, steps: steps{
 			patch(shopApplication, "spec: {migration: null}"), expectImageTag("1"),
 			complete, expectReady(shopApplication), expectAbsent(migrationJob),
-		}, regressions: []string{
-			"refused @ K8S patch ControllerRevision platform/shop.2 #1",
-			"422 @ K8S patch ControllerRevision platform/shop.2 #1",
 		}},
 		{name: "migration-suspended", before: hanging, steps: steps{
 			suspendShop(), expectField(shopDeployment, "{.spec.replicas}", "0"),

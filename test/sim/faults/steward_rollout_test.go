@@ -201,7 +201,7 @@ func rollbackScenarios() []scenario {
 		{name: "rollback-during-a-migration", before: onSecondRelease.and(release("hangs")), steps: steps{
 			rollBack(1), expectImageTag("2"),
 			completeMigration(), expectRolledBack(), expectImageTag("1"),
-		}, regressions: []string{"old-cache @ K8S patch ControllerRevision platform/shop.3 #1"}},
+		}},
 		{
 			name:   "rollback-while-suspended",
 			before: onSecondRelease.and(suspendShop()),

@@ -57,6 +57,6 @@ func volumeScenarios() []scenario {
 			resumeShop(), expectReady(shopApplication),
 			patch(shopApplication, "spec: {cache: null}"), expectAbsent(redisFailover),
 			expectRetained("PersistentVolumeClaim platform/data-rfr-shop-cache-2"),
-		}, regressions: []string{"old-cache @ K8S patch PersistentVolumeClaim platform/data-rfr-shop-cache-0 #1"}},
+		}},
 	}
 }

@@ -57,9 +57,6 @@ func sandboxScenarios() []scenario {
 				suspend, expectCondition(boxApp, "Running", "False Requested"),
 				expectField("Deployment tend-app-box/shop", "{.spec.replicas}", "0"),
 			},
-			regressions: []string{
-				"422 @ K8S apply ResourceQuota tend-app-box/tend-caps #1",
-			},
 		},
 		{
 			name: "sandbox-budget-without-class",

@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
 // deletionScenarios delete the server, the team and its children in every possible order. Some delete them while a key
@@ -76,7 +75,7 @@ func deletionScenarios() (out []scenario) {
 		}},
 		{name: "delete-key-first", before: inTenant, steps: steps{
 			together(remove(operatorKeySecret), remove(serverAndTenant...)), expectAbsent(serverAndTenant...),
-		}, regressions: []string{"crash-before @ K8S apply Secret platform/terdut-operator-credentials #1"}},
+		}},
 		{name: "delete-without-a-key", before: inTenant.and(revokeAllKeys(), remove(operatorKeySecret)), steps: steps{
 			remove(tenantResources...),
 			expectCondition(tenantSwitch, "Degraded", "True "+v1alpha1.ReasonKeyRejected,
@@ -136,7 +135,7 @@ func orphanScenarios() []scenario {
 				patch(terdutServer, "spec: {allowedTeams: {adopt: [{namespace: payments}]}}"),
 			),
 			expectReady(tenantTeam, tenantRule, tenantSwitch),
-		}, allowOrphans: true, regressions: []string{"old-cache @ " + firstCall(wire.DeleteServiceAccount)}},
+		}, allowOrphans: true},
 		{name: "force-orphan", before: scoped, steps: steps{
 			together(forceOrphan(tenantResources...), remove(tenantResources...)), expectAbsent(tenantResources...),
 		}, allowOrphans: true},

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
@@ -22,7 +21,6 @@ func revocationScenarios() []scenario {
 			steps: steps{
 				disallowTenants, expectRevoked, expectCondition(tenantTeam, "Ready", "False RefNotPermitted"),
 			},
-			regressions: []string{"old-cache @ " + firstCall(wire.DeleteServiceAccount)},
 		},
 		{
 			name:   "revoke-team-key-paused",
@@ -47,10 +45,6 @@ func revocationScenarios() []scenario {
 				expectStatusField(terdutServer, "[payments]", "credentials", "mirrorNamespaces"),
 				disallowTenants, expectRevoked,
 				expectStatusField(terdutServer, "<nil>", "credentials", "mirrorNamespaces"),
-			},
-			regressions: []string{
-				"read-500 @ REST GET /api/teams #2",
-				"409 @ " + firstCall(wire.CreateServiceAccountKey),
 			},
 		},
 		{

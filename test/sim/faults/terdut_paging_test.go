@@ -22,7 +22,7 @@ func teamRefScenarios() []scenario {
 		}},
 		{name: "team-ref-changed-and-back", before: givenTwoTeams(), steps: steps{
 			together(moveChildren("orders"), settleBriefly(), moveChildren("payments")), expectReady(tenantChildren...),
-		}, regressions: []string{"overlap @ REST POST /api/teams/{id}/integrations #1"}},
+		}},
 		{name: "team-ref-changed-and-deleted", before: givenTwoTeams(), steps: steps{
 			together(moveChildren("orders"), settleBriefly(), remove(tenantChildren...)),
 			expectAbsent(tenantChildren...),

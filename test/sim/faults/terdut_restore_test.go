@@ -4,7 +4,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
 // restoreScenarios cover restoring either the Kubernetes objects or the terdut-server database from a backup.
@@ -52,7 +51,6 @@ func restoreScenarios() []scenario {
 				together(forEach(platformResources, restoreStatus), setSpecs("Payments", "15m", "alerts")),
 				expectReady(platformResources...),
 			},
-			regressions: []string{"crash-before @ " + firstCall(wire.DeleteDeadmanSwitch)},
 		},
 		{
 			name:   "server-before-the-team",

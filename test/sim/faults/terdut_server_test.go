@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"testing"
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
@@ -30,7 +31,7 @@ func serverScenarios() []scenario {
 			applyExternal, expectCondition(terdutServer, "Bootstrapped", "False SecretNotFound"),
 			provideAdminKey(), expectReady(terdutServer),
 			remove(terdutServer), expectAbsent(terdutServer),
-		}, allowOrphans: true, regressions: []string{"old-cache @ K8S patch TerdutServer platform/terdut #2"}},
+		}, allowOrphans: true},
 		{
 			name: "external-moves",
 			before: unmanagedServer.and(
@@ -142,6 +143,22 @@ func serverDatabaseScenarios() []scenario {
 	}
 }
 
+// A Ready TerdutServer stays Ready while the operator reverts an edit of its Deployment. That rule must not make a
+// server Ready that has pods but no key.
+func TestEditDoesNotMakeAServerWithoutAKeyReady(t *testing.T) {
+	withoutKey := steps{
+		startServer(fullServer), apply(namespacesYAML), bootstrapManually(),
+		apply(minimalServerYAML, dsnWithoutPassword, ""), expectOperatorKeyMissing(),
+	}
+	for name, edit := range map[string]string{"scaled down": "spec: {replicas: 0}", "scaled up": "spec: {replicas: 2}"} {
+		t.Run(name, func(t *testing.T) {
+			referenceRun(t, &scenario{name: t.Name(), before: withoutKey, steps: steps{
+				patch("Deployment platform/terdut", edit), expectOperatorKeyMissing(),
+			}})
+		})
+	}
+}
+
 // bootstrapScenarios cover the different ways in which the operator obtains its API key.
 func bootstrapScenarios() (out []scenario) {
 	applyWithoutKey := apply(minimalServerYAML, dsnWithoutPassword, "")
@@ -217,7 +234,7 @@ func keyScenarios() []scenario {
 		}},
 		{name: "rotate-server-twice", before: serverOnly, steps: steps{
 			together(rotate(terdutServer, "1"), settleBriefly(), rotate(terdutServer, "2")), expectReady(terdutServer),
-		}, regressions: []string{"old-cache @ K8S apply Secret platform/terdut-operator-credentials #3"}},
+		}},
 		{name: "rotate-server-mirrored", before: mirrored, steps: steps{
 			rotate(terdutServer, "1"), expectReady(terdutServer, tenantTeam),
 		}},

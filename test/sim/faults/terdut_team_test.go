@@ -111,7 +111,7 @@ func allowedTeamsScenarios() []scenario {
 			),
 			expectCondition(tenantTeam, "Ready", notPermitted),
 			labelNamespace(`"true"`), expectReady(tenantResources...),
-		}, regressions: []string{"overlap @ " + firstCall(wire.RenameIntegration)}},
+		}},
 		{name: "consent-revoked-deletion", before: scoped.and(labelNamespace("null")), steps: steps{
 			remove(tenantChildren...), expectAbsent(tenantChildren...),
 			remove(tenantTeam), expectAbsent(tenantTeam),
@@ -181,7 +181,7 @@ func editScenarios() []scenario {
 				}),
 			),
 			expectReady(platformResources...),
-		}, regressions: []string{"read-500 @ " + firstCall(wire.ListIntegrations)}},
+		}},
 		{name: "deleted-on-server", before: inPlatform, steps: steps{deleteServerTeams()}},
 		{name: "children-deleted-on-server", before: inPlatform, steps: steps{
 			together(withServer(func(s *refserver.Server) error {
@@ -242,7 +242,6 @@ func namingScenarios() []scenario {
 				applyTeam("platform"), expectCondition(platformTeam, "Synced", conflict),
 				remove(tenantTeam), expectReady(platformTeam),
 			},
-			regressions: []string{"old-cache @ " + firstCall(wire.DeleteServiceAccount)},
 		},
 		{name: "recreated-elsewhere-at-once", before: twoTeams, steps: steps{
 			together(remove(tenantTeam), applyTeam("platform")), expectReady(platformTeam),

@@ -1,5 +1,7 @@
 # Each entry is a plausible bug that the tests must detect. Planting it replaces the text `old` with `new`. The old text
 # must occur exactly once in the file, and should be inside one function, so that the bug needs no separate build.
+# `foundBy` selects a test that detects the bug. `faults` lists regression faults as "scenario/fault": the suite always
+# injects them, and each of them must detect the bug.
 - name: record-not-saved
   what: An object is renamed before the status records it.
   file: controllers/terdut/remote/remote.go
@@ -173,7 +175,8 @@
   new: |-
     entries, _ = claim(entries, fieldsOfManagers(entries, func(string) bool { return true }), want.GetAPIVersion())
     	return true, Patch(ctx, a.Client, live, func(o *metav1.PartialObjectMetadata) { o.ManagedFields = entries })
-  foundBy: Faults/^fields-of-others$/^crash-after_@_K8S_patch_Deployment
+  faults:
+    - 'fields-of-others/crash-after @ K8S patch Deployment platform/terdut #1'
 - name: policy-of-the-tier
   what: Data without a deletion policy is deleted in the development tier.
   file: controllers/steward/spec/data.go
@@ -211,7 +214,8 @@
   file: controllers/steward/retention/retention.go
   old: 'data, apply.IfUnchanged(data))'
   new: 'data)'
-  foundBy: Faults/shop-second
+  faults:
+    - 'shop-second-thoughts/late @ K8S delete Cluster platform/shop-db #1'
 - name: secret-of-a-deleted-application
   what: A re-created Application uses a Secret of its predecessor, which the garbage collector is about to delete.
   file: controllers/steward/live/read_sources.go
@@ -459,3 +463,145 @@
   file: controllers/terdut/alertsource/alertsource.go
   old: 'NameIsOptional: true'
   new: 'NameIsOptional: false'
+- name: deleted-data-reported-as-protected
+  what: The status lists a database as protected because a stale cache still shows it after its deletion.
+  file: controllers/internal/apply/write.go
+  old: 'if apierrors.IsNotFound(err) {'
+  new: 'if apierrors.IsNotFound(err) && false {'
+  faults:
+    - 'shop-second-thoughts/frozen-children @ K8S delete Cluster platform/shop-db #1'
+- name: conflict-warns-of-an-edit
+  what: A conflict during the correction of a manual edit causes a warning, although it is retried immediately.
+  file: controllers/steward/application/write.go
+  old: 'existing == nil || child.IsStale(res.Err) ||'
+  new: 'existing == nil ||'
+  foundBy: ConflictInACorrectionGivesNoWarning
+- name: retry-repeated-after-a-crash
+  what: A request for a retry counts as new although a migration Job has already been created for it.
+  file: controllers/steward/parts/migration/read.go
+  old: 'snap.Retry = false'
+  new: ''
+  faults:
+    - 'migration-failure-outlives-its-job/crash-after @ K8S apply Job platform/shop-migration #1'
+- name: retry-lost-with-a-failed-deletion
+  what: A request for a retry is lost if the failed migration Job cannot be deleted at the first attempt.
+  file: controllers/steward/application/write.go
+  old: 'if x.snap.Retry {'
+  new: 'if false {'
+  faults:
+    - 'migration-fails/422 @ K8S delete Job platform/shop-migration #2'
+- name: job-deleted-before-its-record
+  what: The Job of an overtaken migration is deleted although its result could not be recorded.
+  file: controllers/steward/application/converge.go
+  old: 'errors.Is(p.errs, history.ErrResultUnrecorded)'
+  new: 'false'
+  faults:
+    - 'migration-removed/refused @ K8S patch ControllerRevision platform/shop.2 #1'
+- name: rejected-result-is-a-warning
+  what: The result of an overtaken migration is lost if the API server rejects its record as invalid.
+  file: controllers/steward/parts/history/act.go
+  old: 'records[i].Overtaken && !apierrors.IsForbidden(err):'
+  new: 'records[i].Overtaken && !apierrors.IsForbidden(err) && !apierrors.IsInvalid(err):'
+  faults:
+    - 'migration-removed/422 @ K8S patch ControllerRevision platform/shop.2 #1'
+- name: release-despite-a-rollback
+  what: A waiting release is rolled out because a stale cache does not show the request for a rollback.
+  file: controllers/steward/application/converge.go
+  old: 'choice.BeginsAfterWait(p.snap)'
+  new: 'false'
+  faults:
+    - 'rollback-during-a-migration/old-cache @ K8S patch ControllerRevision platform/shop.3 #1'
+- name: old-revision-serves-again
+  what: A replaced revision is recorded as the last one that served, because a stale cache shows its Deployment.
+  file: controllers/steward/parts/history/render.go
+  old: '!record.HasServed() || choice.RollbackTo == key.Number'
+  new: 'true'
+  faults:
+    - 'cache-failover/old-cache @ K8S patch PersistentVolumeClaim platform/data-rfr-shop-cache-0 #1'
+- name: quota-failure-stays
+  what: Without an AppClass, a failure to apply the quota stays in the status after a successful retry.
+  file: controllers/tend/app/suspend.go
+  old: 'v1alpha1.ConditionRunning, box.Quota('
+  new: 'v1alpha1.ConditionCapsEnforced, box.Quota('
+  faults:
+    - 'sandbox-suspended-without-class/422 @ K8S apply ResourceQuota tend-app-box/tend-caps #1'
+- name: lost-key-not-reported
+  what: A TerdutServer does not report that its deletion is blocked by the loss of the operator's key.
+  file: controllers/terdut/server/finalize.go
+  old: 'errors.Join(err, r.checkKey(ctx, server))'
+  new: 'errors.Join(err)'
+  faults:
+    - 'delete-key-first/crash-before @ K8S apply Secret platform/terdut-operator-credentials #1'
+- name: key-for-a-deleted-team
+  what: A team receives a new key because a stale cache does not show that it is being deleted.
+  file: controllers/terdut/team/key.go
+  old: 'return w.CheckFresh(ctx)'
+  new: 'return nil'
+  faults:
+    - 'orphan-and-back/old-cache @ REST DeleteServiceAccount #1'
+    - 'recreated-elsewhere/old-cache @ REST DeleteServiceAccount #1'
+- name: key-without-consent
+  what: A team receives a new key because a stale cache still shows that its namespace is admitted.
+  file: controllers/terdut/team/key.go
+  old: 'k.Access.ConfirmConsent(ctx, team, server)'
+  new: 'ctx.Err()'
+  faults:
+    - 'revoke-team-key/old-cache @ REST DeleteServiceAccount #1'
+- name: revocation-not-retried
+  what: While the spec of a TerdutServer cannot be applied, one failed rotation ends all further attempts.
+  file: controllers/terdut/server/server.go
+  old: 'server.Status.OperatorCredentialsSecretRef != nil &&'
+  new: 'meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionBootstrapped) &&'
+  faults:
+    - 'revoke-mirror-without-password/409 @ REST CreateServiceAccountKey #1'
+- name: available-not-observed
+  what: While the spec of a TerdutServer cannot be applied, its Available condition keeps an outdated message.
+  file: controllers/terdut/server/connect.go
+  old: 'if meta.FindStatusCondition(found.Conditions, v1alpha1.ConditionAvailable) == nil {'
+  new: |-
+    if server.Spec.External != nil ||
+    	(!available && meta.FindStatusCondition(found.Conditions, v1alpha1.ConditionAvailable) == nil) {
+  faults:
+    - 'revoke-mirror-without-password/read-500 @ REST ListTeams #2'
+- name: unfinished-stays-in-the-previous-team
+  what: An integration that was created but not recorded stays in the team that its alert source has left.
+  file: controllers/terdut/remote/delete.go
+  old: 'desired.Provisional != "" && record.Name != ""'
+  new: 'false'
+  faults:
+    - 'team-ref-changed-and-back/overlap @ REST CreateIntegration #1'
+- name: stand-in-forgotten
+  what: The stand-in of a switch is not found again after its replacement was interrupted.
+  file: controllers/terdut/deadman/deadman.go
+  old: 'm.standIn = &switches[i]'
+  new: ''
+  faults:
+    - 'old-statuses-and-specs/crash-before @ REST DeleteDeadmanSwitch #1'
+- name: key-for-an-old-server
+  what: The operator creates a key for a TerdutServer that was deleted, or for an earlier rotation request.
+  file: controllers/terdut/operatorkey/mint.go
+  old: 'w.CheckFresh(ctx)'
+  new: 'ctx.Err()'
+  faults:
+    - 'install-external/old-cache @ K8S patch TerdutServer platform/terdut #2'
+    - 'rotate-server-twice/old-cache @ K8S apply Secret platform/terdut-operator-credentials #3'
+- name: ready-without-a-key
+  what: A TerdutServer without a key becomes Ready while a change to its Deployment has not been observed.
+  file: controllers/terdut/server/observe.go
+  old: 'server.Status.Conditions, v1alpha1.ConditionReady)'
+  new: 'server.Status.Conditions, v1alpha1.ConditionAvailable)'
+  foundBy: EditDoesNotMakeAServerWithoutAKeyReady
+- name: renamed-by-both-operators
+  what: Two operator processes both perform the renames of a rotation.
+  file: controllers/terdut/remote/remote.go
+  old: 'return r.look(ctx, true)'
+  new: 'return nil'
+  faults:
+    - 'consent-revoked-edits/overlap @ REST RenameIntegration #1'
+- name: list-trusted-after-a-failed-read
+  what: After a failed read, the operator trusts the cached list that the read was meant to check.
+  file: controllers/terdut/client/lists.go
+  old: 'l.lastSuccess, l.at = time.Time{}, time.Time{}'
+  new: 'l.lastSuccess = time.Time{}'
+  faults:
+    - 'changed-on-server-look-now/read-500 @ REST ListIntegrations #1'

@@ -11,10 +11,8 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"os/signal"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -38,16 +36,19 @@ type bug struct {
 	Old string `json:"old"`
 	// New is the faulty source text that replaces Old.
 	New string `json:"new"`
-	// FoundBy is a pattern for go test -run that selects a test that detects the bug. If it is empty, all tests of the
-	// package run.
+	// FoundBy is a pattern for go test -run that selects a test that detects the bug. If both FoundBy and Faults are
+	// empty, all tests of the package run.
 	FoundBy string `json:"foundBy"`
+	// Faults lists regression faults as "scenario/fault". Each of them must detect the bug, in a scenario that passes
+	// without the fault. TestRegressions in test/sim/faults reads this field, and always injects these faults.
+	Faults []string `json:"faults"`
 	// Package is the directory under test/sim whose tests should detect the bug. It defaults to "faults".
 	Package string `json:"package"`
 }
 
 func main() {
 	only := flag.String("only", "", "names of bugs, separated by commas; empty for all")
-	quick := flag.Bool("quick", false, "plant only the bugs with foundBy, which take seconds each")
+	quick := flag.Bool("quick", false, "plant only the bugs with foundBy or faults, which take seconds each")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
@@ -63,7 +64,8 @@ func run(ctx context.Context, only string, quick bool) error {
 		return err
 	}
 	bugs = slices.DeleteFunc(bugs, func(s bug) bool {
-		return (quick && s.FoundBy == "") || (only != "" && !slices.Contains(strings.Split(only, ","), s.Name))
+		namesNoTest := s.FoundBy == "" && len(s.Faults) == 0
+		return (quick && namesNoTest) || (only != "" && !slices.Contains(strings.Split(only, ","), s.Name))
 	})
 	if len(bugs) == 0 {
 		return errors.New("no bug of bugs.yaml matches the flags")
@@ -80,15 +82,13 @@ func run(ctx context.Context, only string, quick bool) error {
 	}
 	survived := 0
 	for _, s := range bugs {
-		by, runErr := s.runTests(ctx, b)
+		detected, runErr := s.prove(ctx, b)
 		if runErr != nil {
 			return runErr
 		}
-		if by == "" {
+		if !detected {
 			survived++
-			by = "SURVIVED: no test notices this: " + s.What
 		}
-		fmt.Printf("%s: %s\n", s.Name, by)
 	}
 	if only == "" && !quick {
 		err = errors.Join(err, figures.Value("seeds", "seeded-bugs-survived", survived, ""))
@@ -97,29 +97,6 @@ func run(ctx context.Context, only string, quick bool) error {
 		err = errors.Join(err, fmt.Errorf("%d bugs survived", survived))
 	}
 	return err
-}
-
-var failure = regexp.MustCompile(`--- FAIL: \S+/.*\n.*`)
-
-// runTests runs the tests with the bug planted and returns the first test failure. It returns an empty string if the
-// tests pass.
-func (s *bug) runTests(ctx context.Context, b *builder) (string, error) {
-	program, err := b.testsFor(ctx, s)
-	if err != nil {
-		return "", err
-	}
-	test := exec.CommandContext(ctx, program, "-test.failfast", "-test.timeout=1h")
-	test.Dir = b.directoryOf(s)
-	test.Env = append(os.Environ(), bugEnvVar+"="+s.Name)
-	if s.FoundBy != "" {
-		test.Args = append(test.Args, "-test.run", s.FoundBy)
-		test.Env = append(test.Env, "FULL=1")
-	}
-	out, err := test.CombinedOutput()
-	if failed := failure.Find(out); failed != nil || err == nil {
-		return string(failed), nil
-	}
-	return "", fmt.Errorf("run the tests for %s: %w\n%s", s.Name, err, out)
 }
 
 // plantedSource returns the contents of the bug's source file with the bug planted in it.
