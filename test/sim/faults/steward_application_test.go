@@ -20,7 +20,7 @@ func applicationScenarios() []scenario {
 				"  cache: {}\n  queue: {}\n  route: {hostnames: [shop.example.com], gateway: {name: public, "+
 					"namespace: infra}}"),
 			expectReady(shopApplication),
-		}, regressions: []string{"frozen-children @ K8S apply Secret platform/shop-cache #1"}},
+		}},
 		{name: "shop-waits-for-credentials", before: start, steps: steps{
 			apply(shopYAML, ""), expectReady(shopApplication),
 		}},
@@ -55,11 +55,6 @@ func applicationScenarios() []scenario {
 				),
 				expectReady(shopApplication),
 			},
-			regressions: []string{
-				"frozen-children @ K8S delete Cluster platform/shop-db #1",
-				"old-cache @ K8S delete Cluster platform/shop-db #1",
-				"late @ K8S delete Cluster platform/shop-db #1",
-			},
 		},
 		{
 			name: "shop-data-wanted-behind-the-cache",
@@ -91,7 +86,7 @@ func applicationScenarios() []scenario {
 				remove(shopApplication),
 			),
 			expectAbsent(shopApplication), expectDataRetained,
-		}, regressions: []string{"old-cache @ K8S patch Application platform/shop #1"}},
+		}},
 	}
 }
 
@@ -106,7 +101,7 @@ func coexistenceScenarios() []scenario {
 	expectNoDependents := expectAbsent(shopAutoscaler, "HTTPRoute platform/shop", "PodDisruptionBudget platform/shop",
 		"Service platform/shop")
 	shared := start.and(
-		applyApplication("shop", "tier: development, database: {}, cache: {}"),
+		applyApplication("shop", "tier: development, database: {deletionPolicy: Delete}, cache: {}"),
 		applyApplication("worker",
 			webSpec+", database: {secretRef: {name: shop-db-app}}, cache: {secretRef: {name: shop-cache}}"),
 	)

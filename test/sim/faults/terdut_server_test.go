@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"testing"
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
@@ -18,6 +19,11 @@ func serverScenarios() []scenario {
 		startServer(fullServer),
 		together(apply(namespacesYAML), apply(minimalServerYAML, dsnWithoutPassword, `podLabels: {ours: "1"}`)),
 	}
+	// A claim selects the Recreate strategy, which the API server rejects together with a user's rollingUpdate field.
+	withRecreateStrategy := labelled.and(
+		patch(terdutServer, "spec: {extraVolumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}"),
+		expectField("Deployment platform/terdut", "{.spec.strategy.type}", "Recreate"),
+	)
 	return []scenario{
 		{name: "install", steps: givenServer(fullServer, "Auto")},
 		{name: "install-today", steps: givenServer(currentServer, "Auto")},
@@ -25,7 +31,7 @@ func serverScenarios() []scenario {
 			applyExternal, expectCondition(terdutServer, "Bootstrapped", "False SecretNotFound"),
 			provideAdminKey(), expectReady(terdutServer),
 			remove(terdutServer), expectAbsent(terdutServer),
-		}, allowOrphans: true, regressions: []string{"old-cache @ K8S patch TerdutServer platform/terdut #2"}},
+		}, allowOrphans: true},
 		{
 			name: "external-moves",
 			before: unmanagedServer.and(
@@ -66,7 +72,7 @@ func serverScenarios() []scenario {
 				remove("Service platform/terdut"), expectReady(terdutServer),
 			},
 		},
-		{name: "fields-of-others", before: labelled, steps: steps{
+		{name: "fields-of-others", before: withRecreateStrategy, steps: steps{
 			together(
 				patch("Deployment platform/terdut",
 					"spec: {strategy: {type: RollingUpdate}, template: {metadata: {annotations: {theirs: '1'}}}}"),
@@ -137,6 +143,22 @@ func serverDatabaseScenarios() []scenario {
 	}
 }
 
+// A Ready TerdutServer stays Ready while the operator reverts an edit of its Deployment. That rule must not make a
+// server Ready that has pods but no key.
+func TestEditDoesNotMakeAServerWithoutAKeyReady(t *testing.T) {
+	withoutKey := steps{
+		startServer(fullServer), apply(namespacesYAML), bootstrapManually(),
+		apply(minimalServerYAML, dsnWithoutPassword, ""), expectOperatorKeyMissing(),
+	}
+	for name, edit := range map[string]string{"scaled down": "spec: {replicas: 0}", "scaled up": "spec: {replicas: 2}"} {
+		t.Run(name, func(t *testing.T) {
+			referenceRun(t, &scenario{name: t.Name(), before: withoutKey, steps: steps{
+				patch("Deployment platform/terdut", edit), expectOperatorKeyMissing(),
+			}})
+		})
+	}
+}
+
 // bootstrapScenarios cover the different ways in which the operator obtains its API key.
 func bootstrapScenarios() (out []scenario) {
 	applyWithoutKey := apply(minimalServerYAML, dsnWithoutPassword, "")
@@ -161,7 +183,6 @@ func bootstrapScenarios() (out []scenario) {
 				together(raceBootstrap(), scaleUp), expectOperatorKeyMissing(),
 				together(provideAdminKey(), applyWithKey), expectReady(terdutServer),
 			},
-			regressions: []string{"frozen-children @ K8S apply Deployment platform/terdut #1"},
 		})
 	}
 	return append(out,
@@ -199,10 +220,9 @@ func keyScenarios() []scenario {
 	rotate := func(object, token string) step { return annotate(object, v1alpha1.AnnotationRotate, token) }
 	return []scenario{
 		{
-			name:        "rotate-source",
-			before:      serverOnly.and(applyTeamWithChildren("platform"), saveKey(platformWebhookSecret)),
-			steps:       steps{together(rotate(platformSource, "1"), settleBriefly(), expectSavedKeyValid(true))},
-			regressions: []string{"409 @ K8S apply Secret platform/alerts-terdut-webhook #1"},
+			name:   "rotate-source",
+			before: serverOnly.and(applyTeamWithChildren("platform"), saveKey(platformWebhookSecret)),
+			steps:  steps{together(rotate(platformSource, "1"), settleBriefly(), expectSavedKeyValid(true))},
 		},
 		{name: "rotate-source-twice", before: serverOnly.and(applyTeamWithChildren("platform")), steps: steps{
 			together(rotate(platformSource, "1"), settleBriefly(), rotate(platformSource, "2")),
@@ -214,7 +234,7 @@ func keyScenarios() []scenario {
 		}},
 		{name: "rotate-server-twice", before: serverOnly, steps: steps{
 			together(rotate(terdutServer, "1"), settleBriefly(), rotate(terdutServer, "2")), expectReady(terdutServer),
-		}, regressions: []string{"old-cache @ K8S apply Secret platform/terdut-operator-credentials #3"}},
+		}},
 		{name: "rotate-server-mirrored", before: mirrored, steps: steps{
 			rotate(terdutServer, "1"), expectReady(terdutServer, tenantTeam),
 		}},
