@@ -72,13 +72,9 @@ func (r *run) isOwnerClusterDeleted(o *unstructured.Unstructured) bool {
 }
 
 // recordDeletionPolicies records which of an Application's databases, queues and volumes the operator may delete.
-// Deletion is allowed if the deletion policy is Delete. It is also allowed in the development tier if no policy is set,
-// unless an earlier spec required the data to be retained.
 func (r *run) recordDeletionPolicies(app *steward.Application) {
 	allow := func(data string, policy steward.RetentionPolicy) {
-		before, known := r.deletable[data]
-		r.deletable[data] = policy == steward.RetentionDelete ||
-			policy == "" && app.Spec.Tier == steward.TierDevelopment && (before || !known)
+		r.deletable[data] = policy == steward.RetentionDelete
 	}
 	if d := app.Spec.Database; d != nil {
 		allow("Cluster "+app.Namespace+"/"+steward.DatabaseName(app.Name), d.DeletionPolicy)
