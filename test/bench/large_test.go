@@ -67,8 +67,7 @@ func TestLarge(t *testing.T) {
 func countLargeSecrets(t *testing.T, name string, n, each, workerCount int) {
 	c := newApplicationCluster(t, 0)
 	c.parallel(n*each, func(i int) error {
-		name := fmt.Sprintf("large-%04d-%d", i/each, i%each)
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("large-%04d-%d", i/each, i%each)}}
 		secret.Data = map[string][]byte{"model": make([]byte, 1e6)}
 		_, _ = rand.Read(secret.Data["model"]) // never fails
 		return c.Admin.Create(t.Context(), secret)

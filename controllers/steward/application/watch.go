@@ -122,19 +122,8 @@ func (r *Reconciler) watch(
 		}
 	}
 	o := live.NewObject(kind)
-	if kind == kinds.Cluster || kind == kinds.Job {
-		if err := watchCached(drill.Owner); err != nil {
-			return err
-		}
-	}
-	// An Application that imports a database refers to a Cluster that it does not own.
-	if kind == kinds.Cluster {
-		if err := watchCached(r.applicationsUsing(kind)); err != nil {
-			return err
-		}
-	}
-	if kind == kinds.PodMonitor || kind == kinds.PrometheusRule {
-		if err := watchCached(monitoring.OwnerOfRetained); err != nil {
+	for _, requests := range r.indirectUsers(kind) {
+		if err := watchCached(requests); err != nil {
 			return err
 		}
 	}
@@ -158,6 +147,20 @@ func (r *Reconciler) watch(
 		return err
 	}
 	return watchCached(r.reader.RequestsForOwner, predicate.Funcs{UpdateFunc: ignoreHPAStatus})
+}
+
+// indirectUsers returns the functions that map an object to the Applications that depend on it without owning it: through
+// a drill, an import or a retained database.
+func (r *Reconciler) indirectUsers(kind *kinds.Kind) []handler.MapFunc {
+	switch kind {
+	case kinds.Cluster:
+		return []handler.MapFunc{drill.Owner, r.applicationsUsing(kind)}
+	case kinds.Job:
+		return []handler.MapFunc{drill.Owner}
+	case kinds.PodMonitor, kinds.PrometheusRule:
+		return []handler.MapFunc{monitoring.OwnerOfRetained}
+	}
+	return nil
 }
 
 // ignoreHPAStatus returns false for an update that changes only the status of an autoscaler, which happens every few

@@ -70,9 +70,13 @@ func awaitedRestart(ctx context.Context, c client.Reader, apps []*steward.Applic
 	messages, _ := parallel.Map(configMaps, func(o *metav1.PartialObjectMetadata) (string, error) {
 		key := client.ObjectKeyFromObject(o)
 		err := reader.Get(ctx, key, o)
+		// The operator reacts to a deletion without delay.
+		if apierrors.IsNotFound(err) {
+			return "", nil
+		}
+		isUnreadable := err != nil
 		for _, app := range users[key] {
-			// The operator reacts to a deletion without delay.
-			if !apierrors.IsNotFound(err) && (err != nil || mayRestart(o, app)) {
+			if isUnreadable || mayRestart(o, app) {
 				return keyOf(app) + ": ready; waiting briefly in case a ConfigMap change restarts the pods", nil
 			}
 		}
