@@ -8,6 +8,8 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -72,7 +74,10 @@ type Change struct {
 
 // Object converts an apply configuration to an unstructured object.
 func Object(config any) *unstructured.Unstructured {
-	return apply.As[unstructured.Unstructured](config)
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(config)
+	// An apply configuration contains only types that can be converted.
+	utilruntime.Must(err)
+	return &unstructured.Unstructured{Object: content}
 }
 
 // WithLiveTemplate replaces the pod template of a rendered Deployment with the template that the operator last applied

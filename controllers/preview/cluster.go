@@ -45,6 +45,8 @@ type Cluster struct {
 	// forks counts the forks by namespace.
 	forks map[string]int64
 
+	// isFirst is true for the first fork of a namespace.
+	isFirst bool
 	assumed map[id]any
 	unseen  sets.Set[string]
 	// postponed collects the queries that [Cluster.Batch] has yet to send. It is nil outside of Batch.
@@ -80,6 +82,7 @@ func NewCluster(api client.Client, scheme *runtime.Scheme, planned []*unstructur
 func (c *Cluster) Fork(namespace string) *Cluster {
 	c.forks[namespace]++
 	fork := *c
+	fork.isFirst = c.forks[namespace] == 1
 	fork.assumed = map[id]any{}
 	fork.unseen = sets.New[string]()
 	return &fork
@@ -88,7 +91,13 @@ func (c *Cluster) Fork(namespace string) *Cluster {
 // Batch calls compute, and sends the requests for its reads concurrently instead of one after another. An object that
 // has not been read yet appears to be hidden. If compute asked for any such objects, Batch reads them and calls compute
 // again. Only the last call sees the true state, so compute must have no effect that outlasts the next call.
-func (c *Cluster) Batch(ctx context.Context, compute func() error) error {
+//
+// If the previews of a namespace share lists, only the first preview does this. The others find most objects in the
+// lists that it requests, and their remaining requests overlap, so repeating their computation would only cost time.
+func (c *Cluster) Batch(ctx context.Context, namespace string, compute func() error) error {
+	if c.forks[namespace] >= minPreviewsToShare && !c.isFirst {
+		return compute()
+	}
 	defer func() { c.postponed = nil }()
 	for {
 		clear(c.assumed)

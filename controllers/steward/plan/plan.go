@@ -55,7 +55,7 @@ func Preview(
 	}
 	var p *previewer
 	var changes []preview.Change
-	err := cluster.Batch(ctx, func() (err error) {
+	err := cluster.Batch(ctx, desired.Namespace, func() (err error) {
 		if p, err = newPreviewer(ctx, cluster, settings, stored, desired); err != nil {
 			return err
 		}
