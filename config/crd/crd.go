@@ -5,6 +5,8 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
+	"maps"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -29,8 +31,14 @@ func Module(name string) string {
 
 // All returns all of the operator's CRDs as unstructured objects. A typed object would also contain fields that the
 // YAML files do not set, and a server-side apply would take ownership of those fields.
-func All() ([]*unstructured.Unstructured, error) {
-	names, err := fs.Glob(files, "*.yaml")
+func All() ([]*unstructured.Unstructured, error) { return OfGroup("*") }
+
+// Groups returns the API groups of the CRDs.
+func Groups() []string { return slices.Sorted(maps.Keys(modules)) }
+
+// OfGroup is like [All], but parses only the CRDs whose API group matches a pattern.
+func OfGroup(pattern string) ([]*unstructured.Unstructured, error) {
+	names, err := fs.Glob(files, pattern+"_*.yaml")
 	if err != nil {
 		return nil, fmt.Errorf("list the custom resource definitions: %w", err)
 	}

@@ -44,12 +44,39 @@ type crdSchema struct {
 	rules     func() *cel.Validator
 }
 
-// crdSchemas returns the schemas of the embedded CRDs by kind. It panics if an embedded CRD is invalid, because that
-// is a bug in the build.
-var crdSchemas = sync.OnceValue(func() map[schema.GroupVersionKind]crdSchema {
-	all, err := crd.All()
+type schemasByKind = map[schema.GroupVersionKind]crdSchema
+
+// groupSchemas maps each of the operator's API groups to a function that returns its schemas. Parsing them is the
+// slowest part of a short command, so each group is parsed on first use.
+var groupSchemas = func() map[string]func() schemasByKind {
+	groups := map[string]func() schemasByKind{}
+	for _, group := range crd.Groups() {
+		groups[group] = sync.OnceValue(func() schemasByKind { return parseGroup(group) })
+	}
+	return groups
+}()
+
+func schemaOf(kind schema.GroupVersionKind) (d crdSchema, known bool) {
+	if schemas := groupSchemas[kind.Group]; schemas != nil {
+		d, known = schemas()[kind]
+	}
+	return d, known
+}
+
+// crdSchemas returns the schemas of all embedded CRDs.
+func crdSchemas() schemasByKind {
+	all := schemasByKind{}
+	for _, schemas := range groupSchemas {
+		maps.Copy(all, schemas())
+	}
+	return all
+}
+
+// parseGroup panics if an embedded CRD is invalid, because that is a bug in the build.
+func parseGroup(group string) schemasByKind {
+	all, err := crd.OfGroup(group)
 	utilruntime.Must(err)
-	out := map[schema.GroupVersionKind]crdSchema{}
+	out := schemasByKind{}
 	for _, o := range all {
 		typed := &apiextensionsv1.CustomResourceDefinition{}
 		utilruntime.Must(runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed))
@@ -59,7 +86,7 @@ var crdSchemas = sync.OnceValue(func() map[schema.GroupVersionKind]crdSchema {
 		}
 	}
 	return out
-})
+}
 
 func newCRDSchema(external *apiextensionsv1.JSONSchemaProps) crdSchema {
 	props := &apiextensions.JSONSchemaProps{}
@@ -73,13 +100,16 @@ func newCRDSchema(external *apiextensionsv1.JSONSchemaProps) crdSchema {
 
 // Schema returns the structural schema of a kind from the embedded CRDs. It returns nil if the operator does not define
 // the kind.
-func Schema(kind schema.GroupVersionKind) *structural.Structural { return crdSchemas()[kind].schema }
+func Schema(kind schema.GroupVersionKind) *structural.Structural {
+	d, _ := schemaOf(kind)
+	return d.schema
+}
 
 // Admit defaults and validates o in place, as the API server does when an object is created. It returns the validation
 // errors sorted by field. Unlike the API server, it evaluates the CEL rules even if the object already fails schema
 // validation.
 func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
-	d, known := crdSchemas()[o.GroupVersionKind()]
+	d, known := schemaOf(o.GroupVersionKind())
 	if !known {
 		return field.ErrorList{field.Invalid(field.NewPath("kind"), o.GetKind(), unknownKind(o.GroupVersionKind()))}
 	}

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/term"
@@ -103,6 +104,10 @@ var controls = regexp.MustCompile(`\x1b\[(?:3[1-6]|0)m|[^\P{Cc}\t\n]`)
 // Printable escapes the control characters in text as \uXXXX, so that a value from the cluster cannot inject escape
 // sequences into the terminal. If colour is enabled, the colour sequences of [Output.Paint] are preserved.
 func (o *Output) Printable(text string) string {
+	// The regular expression is slow on the megabytes that render can print.
+	if !strings.ContainsFunc(text, func(r rune) bool { return unicode.IsControl(r) && r != '\t' && r != '\n' }) {
+		return text
+	}
 	return controls.ReplaceAllStringFunc(text, func(match string) string {
 		control, size := utf8.DecodeRuneInString(match)
 		if isColour := len(match) > size; isColour && o.colour {
