@@ -91,13 +91,7 @@ func (c *Cluster) Fork(namespace string) *Cluster {
 // Batch calls compute, and sends the requests for its reads concurrently instead of one after another. An object that
 // has not been read yet appears to be hidden. If compute asked for any such objects, Batch reads them and calls compute
 // again. Only the last call sees the true state, so compute must have no effect that outlasts the next call.
-//
-// If the previews of a namespace share lists, only the first preview does this. The others find most objects in the
-// lists that it requests, and their remaining requests overlap, so repeating their computation would only cost time.
-func (c *Cluster) Batch(ctx context.Context, namespace string, compute func() error) error {
-	if c.forks[namespace] >= minPreviewsToShare && !c.isFirst {
-		return compute()
-	}
+func (c *Cluster) Batch(ctx context.Context, compute func() error) error {
 	defer func() { c.postponed = nil }()
 	for {
 		clear(c.assumed)
@@ -112,6 +106,11 @@ func (c *Cluster) Batch(ctx context.Context, namespace string, compute func() er
 		}
 		reads.Wait()
 	}
+}
+
+// Follows reports whether the preview finds most objects in the lists that the first preview of its namespace requests.
+func (c *Cluster) Follows(namespace string) bool {
+	return c.forks[namespace] >= minPreviewsToShare && !c.isFirst
 }
 
 // Get implements client.Reader.
@@ -285,7 +284,9 @@ func (c *Cluster) send(ctx context.Context, q query) *response {
 	if c.store.api == nil {
 		return &response{hidden: true}
 	}
-	if c.postponed == nil {
+	// The first preview has already requested the shared lists, and waiting for them is cheaper than computing again.
+	isRequested := q.limit > 0 && !c.isFirst
+	if c.postponed == nil || isRequested {
 		return c.store.read(ctx, q)
 	}
 	if r := c.store.cached(q); r != nil && !c.postponed.Has(q) {

@@ -16,8 +16,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Settings contains the parts of the operator's configuration that affect a preview.
@@ -53,9 +55,12 @@ func Preview(
 			Spec:       v1alpha1.ApplicationSpec{Tier: desired.Spec.Tier},
 		}
 	}
+	if cluster.Follows(desired.Namespace) {
+		readSecrets(ctx, cluster, desired)
+	}
 	var p *previewer
 	var changes []preview.Change
-	err := cluster.Batch(ctx, desired.Namespace, func() (err error) {
+	err := cluster.Batch(ctx, func() (err error) {
 		if p, err = newPreviewer(ctx, cluster, settings, stored, desired); err != nil {
 			return err
 		}
@@ -67,6 +72,20 @@ func Preview(
 	}
 	err = p.markGuesses(ctx, desired, changes)
 	return changes, err
+}
+
+// readSecrets requests the Secrets of an Application. They are usually all that the shared lists lack, so the preview
+// then needs to be computed only once.
+func readSecrets(ctx context.Context, cluster *preview.Cluster, app *v1alpha1.Application) {
+	// The preview reports any error when it reads the Secret again.
+	_ = cluster.Batch(ctx, func() error {
+		for _, ref := range spec.Sources(app) {
+			if ref.Kind == kinds.Secret {
+				cluster.Hidden(ctx, ref.Kind.GroupVersionKind, live.Key(app, ref.Name))
+			}
+		}
+		return nil
+	})
 }
 
 // changes computes the outcomes for the stored and the desired Application, and returns the resulting change for each
