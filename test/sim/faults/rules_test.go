@@ -53,7 +53,7 @@ func checkDataDeletion(r *run, c change) string {
 	}
 	if (c.Kind == "Cluster" || c.Kind == "RabbitmqCluster" || c.Kind == "PersistentVolumeClaim" ||
 		c.String() == generatedKeySecret) &&
-		c.startsDeletion() && !r.deletable[c.String()] && !r.isTerminating(c.Namespace) &&
+		c.startsDeletion() && !r.deletable[c.String()] && !r.disposable[c.String()] && !r.isTerminating(c.Namespace) &&
 		!r.isOwnerClusterDeleted(c.before) {
 		return "was deleted with its data, although the deletion policy does not allow that"
 	}

@@ -95,6 +95,8 @@ type run struct {
 	revokedKeys map[string]bool
 	// deletable records whether the user has allowed the deletion of each database, queue or volume.
 	deletable map[string]bool
+	// disposable lists the databases that the operator may delete regardless of their policy.
+	disposable map[string]bool
 	// excused is true if a check has failed, but the failure is a known exception for the injected fault.
 	excused bool
 	// violations contains a message for each violated invariant.
@@ -131,6 +133,7 @@ func newRun() *run {
 		secrets:        map[string]string{},
 		revokedKeys:    map[string]bool{},
 		deletable:      map[string]bool{},
+		disposable:     map[string]bool{},
 	}
 	r.site = site.Settings{
 		BackupStore:         "backups",

@@ -125,6 +125,14 @@ func deleteByAccident(object string) step {
 	return together(allow(true), remove(object), allow(false))
 }
 
+// markDisposable exempts a database from checkDataDeletion, because it is a temporary copy or a failed restore.
+func markDisposable(object string) step {
+	return action(func(r *run) error {
+		r.disposable[object] = true
+		return nil
+	})
+}
+
 // followAdvice simulates a user who follows the advice in the shop Application's Stalled message. It extracts the
 // pattern's first group from the message, inserts it into format, and applies the result as a patch.
 func followAdvice(pattern, format string) step {

@@ -31,8 +31,9 @@ func backupRequestScenarios() []scenario {
 			expectField(databaseCluster, "{.metadata.generation}", "2"),
 		}},
 		{
-			name:   "restore-tried-again",
-			before: empty.and(applyApplication("shop", "tier: development, database: {restore: {archive: missing}}")),
+			name: "restore-tried-again",
+			before: empty.and(applyApplication("shop", "tier: development, database: {restore: {archive: missing}}"),
+				markDisposable(databaseCluster)),
 			steps: steps{
 				requestRetry(), expectRestoreFailed, expectCreations(databaseCluster, 1),
 				together(
@@ -45,7 +46,8 @@ func backupRequestScenarios() []scenario {
 		{
 			name: "restore-tried-again-with-role",
 			before: empty.and(applyApplication("shop", "tier: development, database: {restore: {archive: missing}}"),
-				patch(databaseCluster, "spec: {serviceAccountTemplate: {metadata: {annotations: {role: backups}}}}")),
+				patch(databaseCluster, "spec: {serviceAccountTemplate: {metadata: {annotations: {role: backups}}}}"),
+				markDisposable(databaseCluster)),
 			steps: steps{
 				together(
 					patch(shopApplication, "spec: {database: {restore: {archive: old}}}"),

@@ -131,7 +131,9 @@ func cutoverScenarios() []scenario {
 	withCopy := steps{together(apply(namespacesYAML), apply(storeYAML)), apply(temporaryCopyYAML)}
 	backedUp := withCopy.and(applyShopWith("{backup: {enabled: true}}"))
 	return []scenario{
-		{name: "temporary-copy-is-deleted", before: withCopy, steps: steps{remove(copyApplication), expectAbsent(copyCluster)}},
+		{name: "temporary-copy-is-deleted", before: withCopy.and(markDisposable(copyCluster)), steps: steps{
+			remove(copyApplication), expectAbsent(copyCluster),
+		}},
 		{name: "cutover-waits-for-backups", before: backedUp, steps: steps{
 			cutOverToCopy, expectCondition(shopApplication, "Stalled", "True CutoverWithoutBackups"),
 			expectMessage("WorkloadReady", "restore -n platform shop --time 2026-12-20T14:01:00Z --name copy --production"),
