@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/http/httptest"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -24,6 +24,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/latency"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
@@ -161,7 +162,7 @@ func (c *limitedCluster) expectService() {
 	c.await(ready,
 		c.create("{apiVersion: platform.steward.sh/v1alpha1, kind: Application, "+metadata+
 			", spec: {team: other, owner: other, workload: {image: 'example.com/app:1'}}}", c.served),
-		c.create("{apiVersion: %s, kind: TerdutTeam, "+metadata+", spec: {serverRef: {name: terdut}}}",
+		c.create("{apiVersion: %s, kind: TerdutTeam, "+metadata+", spec: {serverRef: {name: terdut}, displayName: new-%[2]d}}",
 			v1alpha1.SchemeGroupVersion, c.served))
 	c.operator.usageWhenIdle(0)
 }
@@ -244,9 +245,12 @@ func (c *limitedCluster) createServer(in, name, teams string) *unstructured.Unst
 			_, _ = io.WriteString(w, teams)
 		})
 	}
-	server := httptest.NewServer(routes)
-	c.t.Cleanup(server.Close)
+	server := latency.Start(c.t, routes, 0)
+	ca, err := os.ReadFile(server.CAFile)
+	c.Expect(err).NotTo(HaveOccurred())
+	c.Expect(c.Admin.Create(c.t.Context(), testenv.NewSecret(in, name+"-ca", "ca.crt", string(ca)))).To(Succeed())
 	c.Expect(c.Admin.Create(c.t.Context(), testenv.NewSecret(in, name+"-admin", "key", key))).To(Succeed())
 	return c.create("{apiVersion: %s, kind: TerdutServer, metadata: {namespace: %s, name: %s}, "+
-		"spec: {external: {url: '%s', adminKeySecretRef: {name: %[3]s-admin}}}}", v1alpha1.SchemeGroupVersion, in, name, server.URL)
+		"spec: {external: {url: '%s', adminKeySecretRef: {name: %[3]s-admin}, caSecretRef: {name: %[3]s-ca}}}}",
+		v1alpha1.SchemeGroupVersion, in, name, server.URL)
 }
