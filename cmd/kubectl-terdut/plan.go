@@ -208,6 +208,10 @@ func predict(ctx context.Context, cluster *preview.Cluster, running []operators.
 		if err == nil {
 			err = plan.CompareAdopted(ctx, m.cluster, m.Unstructured, m.children)
 		}
+		// A plan does not print the rendered objects, which would be most of its memory.
+		for i := range m.children {
+			m.children[i].Object = nil
+		}
 		// The children of an unchanged resource are rendered only to print their warnings, so an error is ignored.
 		if !m.change.IsEmpty() {
 			m.err = err
