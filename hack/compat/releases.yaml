@@ -140,6 +140,6 @@ exceptions:
   - changelog: "A list from a terdut-server may now have at most"
     changes:
       - "terdutapi MaxList: value changed from 33554432 to 8388608"
-  - changelog: "instead of `api/conditiontext`"
+  - changelog: "the `conditiontext` package is removed"
     changes:
       - "api/conditiontext: removed"
