@@ -69,20 +69,23 @@ func awaitedRestart(ctx context.Context, c client.Reader, apps []*steward.Applic
 	reader := resource.Prefetch(ctx, c, configMaps)
 	messages, _ := parallel.Map(configMaps, func(o *metav1.PartialObjectMetadata) (string, error) {
 		key := client.ObjectKeyFromObject(o)
-		err := reader.Get(ctx, key, o)
-		// The operator reacts to a deletion without delay.
-		if apierrors.IsNotFound(err) {
-			return "", nil
-		}
-		isUnreadable := err != nil
-		for _, app := range users[key] {
-			if isUnreadable || mayRestart(o, app) {
-				return keyOf(app) + ": ready; waiting briefly in case a ConfigMap change restarts the pods", nil
-			}
-		}
-		return "", nil
+		return restartMessage(o, reader.Get(ctx, key, o), users[key]), nil
 	})
 	return cmp.Or(messages...)
+}
+
+// restartMessage returns a progress message for the first user of a ConfigMap that may still restart, or "".
+func restartMessage(configMap metav1.Object, readErr error, users []*steward.Application) string {
+	// The operator reacts to a deletion without delay.
+	if apierrors.IsNotFound(readErr) {
+		return ""
+	}
+	for _, app := range users {
+		if readErr != nil || mayRestart(configMap, app) {
+			return keyOf(app) + ": ready; waiting briefly in case a ConfigMap change restarts the pods"
+		}
+	}
+	return ""
 }
 
 // mayRestart reports whether a ConfigMap was written within restartDelay, or after the last write to an Application.
