@@ -9,7 +9,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// The messages are those of operator version 0.11.
+// The test uses the messages that operator version 0.11 wrote.
 func TestWarningsOfAnEarlierVersion(t *testing.T) {
 	const (
 		kill   = "PostgreSQL was killed for lack of memory in pod a at 2026-12-03T09:11:00Z"

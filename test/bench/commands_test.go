@@ -29,8 +29,10 @@ const roundTrip = 50 * time.Millisecond
 
 // command is a row of the table of plugin commands.
 type command struct {
-	// line holds the arguments of the plugin, and kubectl those of the nearest kubectl command, if there is one.
-	line, kubectl string
+	// line holds the arguments of the plugin.
+	line string
+	// kubectl holds the arguments of the nearest kubectl command, if there is one.
+	kubectl string
 	// want is a pattern for the output. LAST stands for the last Application, and DOCUMENT for the last one in a file.
 	want string
 	// requests and memory, in MiB, are the budgets for the large input. TestCounts runs the commands that have either.

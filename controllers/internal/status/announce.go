@@ -66,9 +66,9 @@ func (a *Announcements) isExpectedOfNewObject(c metav1.Condition) bool {
 	return a.isProgress(c.Reason) || a.CommonAtFirst[c.Type] == c.Reason
 }
 
-// changes returns those of the given conditions that should be recorded as Events, because they differ from the saved
-// status: Ready when it becomes True, and each new problem. If several conditions have the same reason, only the first
-// is returned.
+// changes compares the given conditions with the saved status, and returns the conditions that need an Event: Ready when
+// it becomes True, and each new problem. If several conditions have the same reason, only the first condition is
+// returned.
 func (w *Writer) changes(after []metav1.Condition) []metav1.Condition {
 	before, _, _ := w.saved.StatusFields()
 	was, is := warning.Of(w.saved), warning.Of(w.obj)

@@ -170,8 +170,8 @@ var indexes = map[string]client.IndexerFunc{
 	route.ByHostname:         route.HostnamesOf,
 }
 
-// List implements client.Reader. It selects the Application's own objects by label as well, so that the API server does
-// not return those of other Applications.
+// List implements client.Reader. It adds a label selector to a query for the Application's own objects, so that the API
+// server does not return the objects of other Applications.
 func (c indexed) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	selector := (&client.ListOptions{}).ApplyOptions(options).FieldSelector
 	if selector == nil {

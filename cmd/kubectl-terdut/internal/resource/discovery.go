@@ -26,8 +26,8 @@ func NewMapper(api discovery.DiscoveryInterface) meta.RESTMapper {
 
 type mapper struct {
 	meta.RESTMapper
-	// failed holds the errors of the API versions that could not be discovered, such as those of an aggregated API whose
-	// server is down.
+	// failed maps each API version that could not be discovered to its error. For example, discovery fails for an
+	// aggregated API whose server is down.
 	failed map[schema.GroupVersion]error
 }
 
