@@ -11,6 +11,9 @@ import (
 // AnnotationIssuer names the ClusterIssuer from which cert-manager requests the certificate of an Ingress.
 const AnnotationIssuer = "cert-manager.io/cluster-issuer"
 
+// AnnotationIngressClass selects the class of an Ingress that does not set spec.ingressClassName.
+const AnnotationIngressClass = "kubernetes.io/ingress.class"
+
 // AnnotationKeys is a list of annotation keys. A pointer to it implements [flag.Value].
 type AnnotationKeys []string
 
@@ -49,7 +52,7 @@ func (k *AnnotationKeys) check() error {
 func IsReservedAnnotation(key string) bool {
 	domain, _, _ := strings.Cut(key, "/")
 	return slices.Contains([]string{"platform.steward.sh", "terdut.ryuvia.com", "cert-manager.io"}, domain) ||
-		slices.Contains([]string{"kubernetes.io/ingress.class", "kubernetes.io/tls-acme"}, key)
+		slices.Contains([]string{AnnotationIngressClass, "kubernetes.io/tls-acme"}, key)
 }
 
 // PermitsAnnotation reports whether an Application may set the given annotation on its Ingress.

@@ -20,8 +20,7 @@ import (
 )
 
 const (
-	annotationClass = "kubernetes.io/ingress.class"
-	maxHostnames    = 16
+	maxHostnames = 16
 )
 
 var (
@@ -146,10 +145,10 @@ func (p *published) decode(o *unstructured.Unstructured, into any) {
 func readIngress(o *unstructured.Unstructured) *published {
 	p, ingress := &published{object: o}, &networkingv1.Ingress{}
 	p.decode(o, ingress)
-	p.IngressClass = cmp.Or(ptr.Deref(ingress.Spec.IngressClassName, ""), ingress.Annotations[annotationClass])
+	p.IngressClass = cmp.Or(ptr.Deref(ingress.Spec.IngressClassName, ""), ingress.Annotations[site.AnnotationIngressClass])
 	p.CertificateIssuer = cmp.Or(ingress.Annotations[site.AnnotationIssuer], steward.NoCertificateIssuer)
 	p.Annotations = withoutBookkeeping(ingress.Annotations)
-	for _, key := range []string{site.AnnotationIssuer, annotationClass, "kubernetes.io/tls-acme"} {
+	for _, key := range []string{site.AnnotationIssuer, site.AnnotationIngressClass, "kubernetes.io/tls-acme"} {
 		delete(p.Annotations, key)
 	}
 	for _, key := range slices.Sorted(maps.Keys(p.Annotations)) {
