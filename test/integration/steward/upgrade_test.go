@@ -45,11 +45,13 @@ func TestMajorUpgrade(t *testing.T) {
 	w.Expect(imageName()).To(Equal(image + "17-standard-trixie"))
 }
 
+// The tags in the catalog state no version, so the Cluster keeps referring to the catalog. Otherwise the operator would
+// replace that reference with a pinned image, at any moment during the test.
 func TestMajorUpgradeFromACatalog(t *testing.T) {
 	w := newWorld(t, "database: {}").start()
 	catalog := w.object("postgresql.cnpg.io/v1", "ClusterImageCatalog", w.Tenant)
 	catalog.SetNamespace("")
-	w.Expect(yaml.Unmarshal([]byte("spec: {images: [{major: 17, image: 'mirror/pg:17'}, {major: 18, image: 'mirror/pg:18'}]}"),
+	w.Expect(yaml.Unmarshal([]byte("spec: {images: [{major: 17, image: 'mirror/pg:old'}, {major: 18, image: 'mirror/pg:new'}]}"),
 		&catalog.Object)).To(Succeed())
 	w.Create(catalog)
 	cluster := w.object("postgresql.cnpg.io/v1", "Cluster", "shop-db")
