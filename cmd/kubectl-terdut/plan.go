@@ -77,7 +77,7 @@ type plannedManifest struct {
 	rejection error
 
 	change plan.Change
-	// cluster is the view from which the children are predicted. It is nil if they need no prediction.
+	// cluster is the view from which the children are predicted. It is nil unless a prediction is pending.
 	cluster  *preview.Cluster
 	flags    *operators.Settings
 	children []preview.Change
@@ -203,21 +203,30 @@ func predict(ctx context.Context, cluster *preview.Cluster, running []operators.
 		if m.cluster == nil {
 			return nil
 		}
-		var err error
-		m.children, err = plan.Children(ctx, m.cluster, m.flags, m.stored, m.Unstructured)
-		if err == nil {
-			err = plan.CompareAdopted(ctx, m.cluster, m.Unstructured, m.children)
-		}
-		// A plan does not print the rendered objects, which would be most of its memory.
-		for i := range m.children {
-			m.children[i].Object = nil
-		}
 		// The children of an unchanged resource are rendered only to print their warnings, so an error is ignored.
-		if !m.change.IsEmpty() {
+		if err := m.predictChildren(ctx); !m.change.IsEmpty() {
 			m.err = err
 		}
 		return m.err
 	})
+}
+
+// predictChildren sets the changes to the children. It then releases the objects that it has read and rendered, which
+// a plan does not print, and which would be most of its memory.
+func (m *plannedManifest) predictChildren(ctx context.Context) (err error) {
+	m.children, err = plan.Children(ctx, m.cluster, m.flags, m.stored, m.Unstructured)
+	if err == nil {
+		err = plan.CompareAdopted(ctx, m.cluster, m.Unstructured, m.children)
+	}
+	m.change.Unseen = m.cluster.Unseen()
+	if m.flags == nil {
+		m.change.Unseen = append(m.change.Unseen, plan.OperatorFlags)
+	}
+	m.cluster = nil
+	for i := range m.children {
+		m.children[i].Object = nil
+	}
+	return err
 }
 
 // collectChanges prints the remarks about the manifests, and returns the changes that are not empty.
@@ -235,13 +244,7 @@ func (p *plugin) collectChanges(all []*plannedManifest) ([]plan.Change, error) {
 		if m.change.IsEmpty() {
 			continue
 		}
-		if m.cluster != nil {
-			m.change.Unseen = m.cluster.Unseen()
-			if m.flags == nil {
-				m.change.Unseen = append(m.change.Unseen, plan.OperatorFlags)
-			}
-			m.change.SetChildren(m.children)
-		}
+		m.change.SetChildren(m.children)
 		changes = append(changes, m.change)
 	}
 	return changes, nil

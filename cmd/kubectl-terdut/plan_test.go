@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -70,7 +71,7 @@ func (c *distantCluster) Get(ctx context.Context, key client.ObjectKey, o client
 func (c *distantCluster) List(ctx context.Context, into client.ObjectList, options ...client.ListOption) error {
 	o := (&client.ListOptions{}).ApplyOptions(options)
 	kind := strings.TrimSuffix(into.GetObjectKind().GroupVersionKind().Kind, "List")
-	return c.serve(fmt.Sprint("list ", kind, " ", o.Namespace, " ", o.LabelSelector, " ", o.Limit), func() error {
+	return c.serve(fmt.Sprint("list ", kind, " ", o.Namespace, " ", o.LabelSelector, " ", o.Limit, " ", o.Continue), func() error {
 		list, isUnstructured := into.(*unstructured.UnstructuredList)
 		if !isUnstructured {
 			return c.Cluster.List(ctx, into, options...)
@@ -79,9 +80,11 @@ func (c *distantCluster) List(ctx context.Context, into client.ObjectList, optio
 			return apierrors.NewForbidden(schema.GroupResource{Resource: kind}, "", errors.New("no role permits it"))
 		}
 		err := c.Cluster.List(ctx, list, options...)
+		start, _ := strconv.Atoi(o.Continue) // the first page has no token
+		list.Items = list.Items[start:]
 		if o.Limit > 0 && len(list.Items) > int(o.Limit) {
 			list.Items = list.Items[:o.Limit]
-			list.SetContinue("more")
+			list.SetContinue(strconv.Itoa(start + len(list.Items)))
 		}
 		c.cost.listedObjects += len(list.Items)
 		return err
@@ -168,6 +171,16 @@ func TestPlanCost(t *testing.T) {
 		slices.Sort(c.cost.requests)
 		g.Expect(slices.Compact(slices.Clone(c.cost.requests))).To(Equal(c.cost.requests), "no request is repeated")
 	}
+}
+
+func TestPlanReadsLongListsInPages(t *testing.T) {
+	g := NewWithT(t)
+	c := newDistantCluster(t, 130)
+	stdout, _, err := c.plan(t, upTo(130)...)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(strings.Count(stdout, "restart  Deployment")).To(Equal(130), stdout)
+	g.Expect(c.cost.requests).To(ContainElement(MatchRegexp(`^list Deployment payments .* 250 250$`)))
+	g.Expect(c.cost.requests).NotTo(ContainElement(HavePrefix("get Deployment ")))
 }
 
 // TestPlanOfSeveralEqualsThePlansOfEach covers namespaces whose lists are complete, cut off or forbidden.

@@ -45,12 +45,20 @@ type Cluster struct {
 	// forks counts the forks by namespace.
 	forks map[string]int64
 
-	// isFirst is true for the first fork of a namespace.
-	isFirst bool
+	// namespace contains the resource of this fork, and isFirst is true for the first fork of that namespace.
+	namespace string
+	isFirst   bool
+	// decoded contains the objects that this fork has read. They must not be modified.
+	decoded map[decodedAs]client.Object
 	assumed map[id]any
 	unseen  sets.Set[string]
 	// postponed collects the queries that [Cluster.Batch] has yet to send. It is nil outside of Batch.
 	postponed sets.Set[query]
+}
+
+type decodedAs struct {
+	*object
+	goType reflect.Type
 }
 
 // id identifies an object.
@@ -68,6 +76,7 @@ func NewCluster(api client.Client, scheme *runtime.Scheme, planned []*unstructur
 		scheme:  scheme,
 		planned: map[id]*unstructured.Unstructured{},
 		forks:   map[string]int64{},
+		decoded: map[decodedAs]client.Object{},
 		assumed: map[id]any{},
 		unseen:  sets.New[string](),
 	}
@@ -82,6 +91,8 @@ func NewCluster(api client.Client, scheme *runtime.Scheme, planned []*unstructur
 func (c *Cluster) Fork(namespace string) *Cluster {
 	c.forks[namespace]++
 	fork := *c
+	fork.namespace = namespace
+	fork.decoded = map[decodedAs]client.Object{}
 	fork.isFirst = c.forks[namespace] == 1
 	fork.assumed = map[id]any{}
 	fork.unseen = sets.New[string]()
@@ -109,8 +120,8 @@ func (c *Cluster) Batch(ctx context.Context, compute func() error) error {
 }
 
 // Follows reports whether the preview finds most objects in the lists that the first preview of its namespace requests.
-func (c *Cluster) Follows(namespace string) bool {
-	return c.forks[namespace] >= minPreviewsToShare && !c.isFirst
+func (c *Cluster) Follows() bool {
+	return c.forks[c.namespace] >= minPreviewsToShare && !c.isFirst
 }
 
 // Get implements client.Reader.
@@ -127,7 +138,7 @@ func (c *Cluster) Get(ctx context.Context, key client.ObjectKey, into client.Obj
 		return cmp.Or[error](r.err, apierrors.NewNotFound(schema.GroupResource{Group: kind.Group, Resource: kind.Kind}, key.Name))
 	}
 	target := reflect.ValueOf(into).Elem()
-	typed, err := found.as(target.Type())
+	typed, err := c.decode(found, target.Type())
 	if err != nil {
 		return err
 	}
@@ -159,7 +170,7 @@ func (c *Cluster) ListByIndex(
 	itemType := reflect.ValueOf(into).Elem().FieldByName("Items").Type().Elem()
 	var items []runtime.Object
 	for _, candidate := range r.candidates(o, itemType, index) {
-		item, decodeErr := candidate.as(itemType)
+		item, decodeErr := c.decode(candidate, itemType)
 		err = errors.Join(err, decodeErr)
 		if decodeErr == nil && matches(item, o, index) {
 			items = append(items, item.DeepCopyObject())
@@ -168,13 +179,26 @@ func (c *Cluster) ListByIndex(
 	return cmp.Or(err, meta.SetList(into, items))
 }
 
+// decode returns an object in the given struct type. A preview reads most objects several times, so it keeps the result.
+func (c *Cluster) decode(o *object, goType reflect.Type) (client.Object, error) {
+	key := decodedAs{o, goType}
+	if typed := c.decoded[key]; typed != nil {
+		return typed, nil
+	}
+	typed, err := o.decode(goType)
+	if err == nil {
+		c.decoded[key] = typed
+	}
+	return typed, err
+}
+
 // candidates returns the objects that may match the selectors. It avoids looking at every object on every call.
 func (r *response) candidates(o *client.ListOptions, itemType reflect.Type, index client.IndexerFunc) []*object {
 	requirements, _ := o.LabelSelector.Requirements()
 	for _, requirement := range requirements {
 		key := requirement.Key()
 		if value, isExact := o.LabelSelector.RequiresExactMatch(key); isExact {
-			return r.find("label "+key, value, func(item *object) []string { return []string{item.GetLabels()[key]} })
+			return r.find("label "+key, value, func(item *object) []string { return []string{item.labels[key]} })
 		}
 	}
 	if index == nil {
@@ -182,7 +206,7 @@ func (r *response) candidates(o *client.ListOptions, itemType reflect.Type, inde
 	}
 	field := o.FieldSelector.Requirements()[0]
 	return r.find("field "+field.Field, field.Value, func(item *object) []string {
-		if typed, err := item.as(itemType); err == nil {
+		if typed, err := item.decode(itemType); err == nil {
 			return index(typed)
 		}
 		return nil
@@ -243,7 +267,7 @@ func (c *Cluster) get(ctx context.Context, target id) (*object, *response) {
 		return nil, &response{}
 	}
 	r := c.read(ctx, query{id: target})
-	named := r.find("name", target.Name, func(o *object) []string { return []string{o.GetName()} })
+	named := r.find("name", target.Name, func(o *object) []string { return []string{o.name} })
 	if len(named) == 0 {
 		return nil, r
 	}
@@ -285,7 +309,7 @@ func (c *Cluster) send(ctx context.Context, q query) *response {
 		return &response{hidden: true}
 	}
 	// The first preview has already requested the shared lists, and waiting for them is cheaper than computing again.
-	isRequested := q.limit > 0 && !c.isFirst
+	isRequested := q.limit > 0 && c.Follows()
 	if c.postponed == nil || isRequested {
 		return c.store.read(ctx, q)
 	}

@@ -2,6 +2,7 @@ package preview
 
 import (
 	"context"
+	"encoding/json"
 	"reflect"
 	"sync"
 
@@ -18,6 +19,9 @@ import (
 // maxRequests limits the number of concurrent reads. It is high enough to send the reads for one Application together.
 // If the API server throttles them with status 429, client-go waits as instructed and retries.
 const maxRequests = 64
+
+// pageSize is the number of objects that one request for a shared list returns.
+const pageSize = 250
 
 // store sends each query to the API server once, and retains the response. It is safe for concurrent use.
 type store struct {
@@ -41,7 +45,7 @@ type response struct {
 	done chan struct{}
 
 	objects []*object
-	// isPartial is true if a list was cut off at the limit of its query.
+	// isPartial is true if a list is longer than the limit of its query. The response then contains no objects.
 	isPartial bool
 	hidden    bool
 	err       error
@@ -49,11 +53,11 @@ type response struct {
 	indexes sync.Map
 }
 
-// object is an object in a response.
+// object is an object in a response. It is kept as JSON, which takes a fraction of the memory of a decoded object.
 type object struct {
-	*unstructured.Unstructured
-	// decoded maps a Go type to the object in that type.
-	decoded sync.Map
+	name   string
+	labels map[string]string
+	json   json.RawMessage
 }
 
 // cached returns the response to a query, or nil if it has not arrived yet.
@@ -80,22 +84,43 @@ func (s *store) read(ctx context.Context, q query) *response {
 		return r
 	}
 	defer close(r.done)
-	switch list, err := s.send(ctx, q); {
+	switch err := s.fill(ctx, q, r); {
 	case apierrors.IsForbidden(err):
 		r.hidden = true
 	case err != nil:
 		r.err = client.IgnoreNotFound(err)
-	default:
-		r.isPartial = list.GetContinue() != ""
-		for i := range list.Items {
-			r.objects = append(r.objects, &object{Unstructured: &list.Items[i]})
-		}
 	}
 	return r
 }
 
-// send sends a query to the API server. It returns a single object as a list with one item.
-func (s *store) send(ctx context.Context, q query) (*unstructured.UnstructuredList, error) {
+// fill sets the objects of a response. It reads a long list in pages, so that only one page is decoded at a time.
+func (s *store) fill(ctx context.Context, q query, r *response) error {
+	var objects []*object
+	for next := ""; ; {
+		page, err := s.send(ctx, q, next)
+		if err != nil {
+			return err
+		}
+		for _, item := range page.Items {
+			// The item was decoded from JSON, so encoding it cannot fail.
+			raw, _ := json.Marshal(item.Object)
+			objects = append(objects, &object{name: item.GetName(), labels: item.GetLabels(), json: raw})
+		}
+		next = page.GetContinue()
+		if next == "" {
+			r.objects = objects
+			return nil
+		}
+		if int64(len(objects)) >= q.limit {
+			r.isPartial = true
+			return nil
+		}
+	}
+}
+
+// send sends a query to the API server, and returns the page that starts at the given continue token. It returns a
+// single object as a list with one item.
+func (s *store) send(ctx context.Context, q query, next string) (*unstructured.UnstructuredList, error) {
 	if err := s.slots.Acquire(ctx, 1); err != nil {
 		return nil, err
 	}
@@ -111,7 +136,8 @@ func (s *store) send(ctx context.Context, q query) (*unstructured.UnstructuredLi
 		return nil, err
 	}
 	list.SetGroupVersionKind(q.GroupVersion().WithKind(q.Kind + "List"))
-	return list, s.api.List(ctx, list, &client.ListOptions{Namespace: q.Namespace, LabelSelector: selector, Limit: q.limit})
+	options := &client.ListOptions{Namespace: q.Namespace, LabelSelector: selector, Limit: min(q.limit, pageSize), Continue: next}
+	return list, s.api.List(ctx, list, options)
 }
 
 // find returns the objects that have the given value in an index. It builds the index on first use, so valuesOf must
@@ -133,18 +159,8 @@ func (r *response) find(name, value string, valuesOf func(*object) []string) []*
 	return index.(map[string][]*object)[value]
 }
 
-// as returns the object in the given struct type. The result is shared, and must not be modified.
-func (o *object) as(goType reflect.Type) (client.Object, error) {
-	if goType == reflect.TypeFor[unstructured.Unstructured]() {
-		return o.Unstructured, nil
-	}
-	if typed, found := o.decoded.Load(goType); found {
-		return typed.(client.Object), nil
-	}
+// decode returns the object in the given struct type.
+func (o *object) decode(goType reflect.Type) (client.Object, error) {
 	typed := reflect.New(goType).Interface().(client.Object)
-	if err := decode.Readable(o.Object, typed); err != nil {
-		return nil, err
-	}
-	o.decoded.Store(goType, typed)
-	return typed, nil
+	return typed, decode.Readable(o.json, typed)
 }

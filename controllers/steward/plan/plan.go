@@ -55,7 +55,7 @@ func Preview(
 			Spec:       v1alpha1.ApplicationSpec{Tier: desired.Spec.Tier},
 		}
 	}
-	if cluster.Follows(desired.Namespace) {
+	if cluster.Follows() {
 		readSecrets(ctx, cluster, desired)
 	}
 	var p *previewer
