@@ -110,7 +110,7 @@ func rest(ctx context.Context) {
 	generations := "get deployments,clusters.postgresql.cnpg.io -o jsonpath={range.items[*]}{.metadata.generation},{end} -n " + payments
 	before := kubectl(ctx, generations)
 	kubectl(ctx, "delete pods -l app.kubernetes.io/name=terdut-operator-steward -n", system)
-	kubectl(ctx, "annotate", application, "platform.steward.sh/reconcile=now")
+	kubectl(ctx, "annotate --overwrite", application, "platform.steward.sh/reconcile=now")
 	kubectl(ctx, "wait", application, "--for=jsonpath={.status.reconciled}=now --timeout=3m")
 	version := func() string { return kubectl(ctx, "get", application, "-o jsonpath={.metadata.resourceVersion}") }
 	Consistently(ctx, version).WithTimeout(20 * time.Second).Should(Equal(version()))

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/util/wait"
 
@@ -20,6 +21,23 @@ import (
 // rollOutUnderLoad triggers three rollouts while clients send requests to the Service, and expects no request to fail.
 // Two of the rollouts rename the port.
 func rollOutUnderLoad(ctx context.Context) {
+	underLoad(ctx, "rollout", func() {
+		for _, workload := range []string{
+			`{"env":[{"name":"ROLLOUT","value":"1"}]}`, `{"ports":[{"name":"web","containerPort":8080}]}`, `{"env":null,"ports":[{"name":"http","containerPort":8080}]}`,
+		} {
+			old := kubectl(ctx, "get pods -l platform.steward.sh/application=payments-api -o name -n", payments)
+			kubectl(ctx, "patch", application, `--type=merge -p {"spec":{"workload":`+workload+"}}")
+			kubectl(ctx, "wait --for=delete --timeout=3m -n", payments, old)
+			serves(ctx)
+			shortenRollouts(ctx)
+		}
+	})
+}
+
+// underLoad calls change while clients send requests to the Application's Service, and expects no request to fail. The
+// names of its figures begin with the given name.
+func underLoad(ctx context.Context, name string, change func()) {
+	GinkgoHelper()
 	load, stopLoad := context.WithCancel(ctx)
 	defer stopLoad()
 	var clients sync.WaitGroup
@@ -36,19 +54,11 @@ func rollOutUnderLoad(ctx context.Context) {
 			}, 50*time.Millisecond)
 		})
 	}
-	for _, workload := range []string{
-		`{"env":[{"name":"ROLLOUT","value":"1"}]}`, `{"ports":[{"name":"web","containerPort":8080}]}`, `{"env":null,"ports":[{"name":"http","containerPort":8080}]}`,
-	} {
-		old := kubectl(ctx, "get pods -l platform.steward.sh/application=payments-api -o name -n", payments)
-		kubectl(ctx, "patch", application, `--type=merge -p {"spec":{"workload":`+workload+"}}")
-		kubectl(ctx, "wait --for=delete --timeout=3m -n", payments, old)
-		serves(ctx)
-		shortenRollouts(ctx)
-	}
+	change()
 	stopLoad()
 	clients.Wait()
-	Expect(figures.Value("e2e", "rollout-requests", sent.Load(), "")).To(Succeed())
-	Expect(figures.Value("e2e", "rollout-failed-requests", failed.Load(), "")).To(Succeed())
+	Expect(figures.Value("e2e", name+"-requests", sent.Load(), "")).To(Succeed())
+	Expect(figures.Value("e2e", name+"-failed-requests", failed.Load(), "")).To(Succeed())
 	Expect(sent.Load()).To(BeNumerically(">", 100))
 	Expect(failed.Load()).To(BeZero())
 }

@@ -102,7 +102,13 @@ func operatorKey(ctx context.Context, g Gomega) string {
 func page(ctx context.Context) {
 	kubectl(ctx, "apply --server-side -f test/e2e/testdata/alertmanager.yaml")
 	kubectl(ctx, "rollout status deployment/alertmanager --timeout=3m -n", payments)
-	alert, err := json.Marshal([]map[string]any{{"labels": map[string]string{"alertname": "CheckoutFails", "severity": "critical"}}})
+	fire(ctx, "CheckoutFails")
+	paged(ctx)
+}
+
+// fire sends a critical alert to the Alertmanager of the sample's team.
+func fire(ctx context.Context, name string) {
+	alert, err := json.Marshal([]map[string]any{{"labels": map[string]string{"alertname": name, "severity": "critical"}}})
 	Expect(err).NotTo(HaveOccurred())
 	Eventually(ctx, func(g Gomega) {
 		response, err := inside.Post("http://alertmanager."+payments+".svc:9093/api/v2/alerts", "application/json", bytes.NewReader(alert))
@@ -110,7 +116,6 @@ func page(ctx context.Context) {
 		g.Expect(response.Body.Close()).To(Succeed())
 		g.Expect(response.StatusCode).To(Equal(http.StatusOK))
 	}).Should(Succeed())
-	paged(ctx)
 }
 
 // paged waits until the server has opened the incident and has tried to page alice, as the escalation rule specifies.

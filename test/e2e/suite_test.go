@@ -28,13 +28,15 @@ const (
 	stepLimit = 10 * time.Minute
 )
 
-// steps covers the lifecycle of an installation. Each step depends on the state left by the previous one. If kill is
-// true, an operator pod is killed while the step runs.
-var steps = []struct {
+// step depends on the state left by the previous step. If kill is true, an operator pod is killed while the step runs.
+type step struct {
 	name string
 	do   func(context.Context)
 	kill bool
-}{
+}
+
+// lifecycleSteps covers the lifecycle of an installation.
+var lifecycleSteps = []step{
 	{"Helm installs the operator", install, false},
 	{"the sample becomes Ready, on a real PostgreSQL", applySample, true},
 	{"Alertmanager pages through the generated Secret", page, true},
@@ -75,6 +77,10 @@ func TestEndToEnd(t *testing.T) {
 
 var _ = Describe("An installation", Ordered, func() {
 	passed := 0
+	steps := lifecycleSteps
+	if previousCheckout != "" {
+		steps = upgradeSteps
+	}
 
 	BeforeAll(func(ctx SpecContext) {
 		Expect(start(ctx)).To(Succeed())

@@ -22,8 +22,14 @@ const (
 // InstallChart installs or upgrades the operator's Helm chart, and waits until the operator is running.
 func InstallChart(ctx context.Context, flags ...string) {
 	ginkgo.GinkgoHelper()
+	InstallChartOf(ctx, Root, flags...)
+}
+
+// InstallChartOf is like [InstallChart], but uses the chart in the given checkout, such as that of an earlier version.
+func InstallChartOf(ctx context.Context, checkout string, flags ...string) {
+	ginkgo.GinkgoHelper()
 	must(Helm.Run(ctx, append([]string{
-		"upgrade", "--install", Release, filepath.Join(Root, "charts", Release), "--namespace", Namespace, "--wait", "--timeout", "5m",
+		"upgrade", "--install", Release, filepath.Join(checkout, "charts", Release), "--namespace", Namespace, "--wait", "--timeout", "5m",
 	}, flags...)...))
 }
 
