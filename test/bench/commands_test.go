@@ -48,7 +48,7 @@ var commands = []command{
 	{line: "status app-0000", kubectl: "describe sapp app-0000", want: "app-0000 is ready", requests: 5},
 	{line: "doctor -A", want: `\d findings?`, requests: 24},
 	{line: "version", kubectl: "version", want: "Deployment system/operator", requests: 3},
-	{line: "plan -f changed.yaml", kubectl: "diff --server-side -f changed.yaml", want: "LAST"},
+	{line: "plan -f changed.yaml", kubectl: "diff --server-side -f changed.yaml", want: "LAST", requests: 530, memory: 120},
 	{line: "plan -f one.yaml", kubectl: "diff --server-side -f one.yaml", want: "app-0000"},
 	{line: "plan -f ten.yaml", kubectl: "diff --server-side -f ten.yaml", want: "app-0000"},
 	{line: "plan -f apps.yaml", kubectl: "diff --server-side -f apps.yaml", want: "nothing changes"},
