@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -32,6 +33,8 @@ type Cluster struct {
 
 	t      *testing.T
 	served map[schema.GroupKind]bool
+	// reading serializes reads, because the fake client adds each unknown kind to the scheme that admit consults.
+	reading sync.Mutex
 }
 
 // New returns an empty cluster in which the operator's CRDs are not installed.
@@ -102,6 +105,8 @@ func Parse(t *testing.T, manifest string) *unstructured.Unstructured {
 
 // Get implements client.Reader.
 func (c *Cluster) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+	c.reading.Lock()
+	defer c.reading.Unlock()
 	if err := c.admit(o); err != nil {
 		return err
 	}
@@ -110,6 +115,8 @@ func (c *Cluster) Get(ctx context.Context, key client.ObjectKey, o client.Object
 
 // List implements client.Reader.
 func (c *Cluster) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	c.reading.Lock()
+	defer c.reading.Unlock()
 	if err := c.admit(list); err != nil {
 		return err
 	}
