@@ -87,7 +87,7 @@ func describeIsolatedShop() {
 		cluster.InstallBackups(ctx)
 		// On a reused node, the operator may still have the network peer settings from an earlier run.
 		if strings.Contains(cluster.Kubectl(ctx, "get deployments -o yaml -n", cluster.Namespace), "--steward-peer") {
-			cluster.InstallChart(ctx, "--values=testdata/values.yaml")
+			cluster.InstallChart(ctx, "--values=testdata/values.yaml", "--set=allowDropped={modules}")
 		}
 		newNamespace(ctx, namespace)
 		cluster.Apply(ctx, namespace, cluster.Read(testdata+"store.yaml", "BUCKET", strings.ToLower(rand.Text())))

@@ -41,7 +41,8 @@ var _ = Describe("An upgrade without the site's values", Label("backups", "site-
 		Expect(os.WriteFile(withoutSite, []byte("modules: {steward: {enabled: true}, tend: {enabled: true}}"), 0o600)).To(Succeed())
 		restoreValues := func(ctx context.Context) { cluster.InstallChart(ctx, "--values=testdata/values.yaml") }
 		DeferCleanup(restoreValues)
-		cluster.InstallChart(ctx, "--values="+withoutSite)
+		// The chart rejects such an upgrade, but it cannot detect one under Argo CD. allowDropped has the same effect.
+		cluster.InstallChart(ctx, "--values="+withoutSite, "--set=allowDropped={modules}")
 		Expect(cluster.Helm.Run(ctx, "get", "notes", cluster.Release, "--namespace", cluster.Namespace)).
 			To(ContainSubstring("modules.steward.site.backupStore"))
 		backupMessage := func() string { return shop.await(ctx, "BackupReady", "Ready").Message }

@@ -65,7 +65,8 @@ var _ = Describe("A database on a node for data", Label("data-nodes"), Ordered, 
 	It("stays there when the setting is removed, while a new database goes elsewhere", patience, func(ctx SpecContext) {
 		instances := shop.instanceUIDs(ctx)
 		before := clusterField(ctx, "{.spec}")
-		cluster.InstallChart(ctx, "--reset-values", "--set=modules.steward.enabled=true,modules.terdut.enabled=false")
+		cluster.InstallChart(ctx, "--reset-values", "--set=modules.steward.enabled=true,modules.terdut.enabled=false",
+			"--set=allowDropped={modules.steward.site.dataNodes}")
 		Eventually(ctx, func() string {
 			return cluster.Kubectl(ctx, "get pods -o jsonpath={..args} -n", cluster.Namespace)
 		}).ShouldNot(ContainSubstring("--steward-data-nodes"))
