@@ -40,6 +40,8 @@ type routeRecord struct {
 	serviceReset time.Time
 	// servedRoutes maps the number of a revision to the route with which it last served.
 	servedRoutes map[int64]servedRoute
+	// declared maps the number of a revision to the protection that its manifests have had.
+	declared map[int64]declaredProtection
 }
 
 // protectionInSpec returns the filter names and annotation keys in a route spec. route may be nil.
@@ -186,12 +188,13 @@ func (o *oracle) afterReconcile(isComplete bool) {
 	condition := o.condition("RouteReady")
 	o.isUnfinished = !isComplete || o.routeIsStalled()
 	o.noteServedRoute()
+	o.noteDeclaredProtection()
 	routes := o.routes()
 	if o.isUnfinished || condition.Status != metav1.ConditionTrue || len(routes) != 1 || o.sibling() != nil {
 		return
 	}
 	o.checkRollbackProtection(routes[0])
-	if kept := o.immediateRemovals.Intersection(protectionOf(routes[0])); len(kept) > 0 {
+	if kept := o.immediateRemovals.Intersection(protectionOf(routes[0])).Difference(o.restorable()); len(kept) > 0 {
 		o.violate("15 a removal without a release waits", "the route still has %v", sets.List(kept))
 	}
 }
@@ -299,7 +302,7 @@ func (o *oracle) checkProtectionConverged() {
 		return
 	}
 	for _, route := range o.routes() {
-		extra := protectionOf(route).Difference(protectionInSpec(o.app().Spec.Route))
+		extra := protectionOf(route).Difference(protectionInSpec(o.app().Spec.Route)).Difference(o.restorable())
 		if len(extra) > 0 && len(route.GetOwnerReferences()) > 0 {
 			o.violate("15 removed protection stays",
 				"the %s has %v: %s", route.GetKind(), sets.List(extra), o.condition("RouteReady").Message)

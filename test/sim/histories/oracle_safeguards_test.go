@@ -1,6 +1,7 @@
 package histories
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 
@@ -95,6 +96,39 @@ func (o *oracle) noteServedRoute() {
 		}
 		o.servedRoutes[revision.Wanted] = servedRoute{routes[0].GetKind(), protectionInSpec(app.Spec.Route)}
 	}
+}
+
+// declaredProtection contains all filters and annotations that the manifest has had during one revision.
+type declaredProtection struct {
+	// spec is the manifest without its route.
+	spec       *steward.ApplicationSpec
+	protection sets.Set[string]
+}
+
+func (o *oracle) noteDeclaredProtection() {
+	app := o.app()
+	wanted := ptr.Deref(app.Status.Revision, steward.RevisionStatus{}).Wanted
+	spec := app.Spec.DeepCopy()
+	spec.Route = nil
+	if o.declared == nil {
+		o.declared = map[int64]declaredProtection{}
+	}
+	o.declared[wanted] = declaredProtection{spec, protectionInSpec(app.Spec.Route).Union(o.declared[wanted].protection)}
+}
+
+// restorable returns the protection that a route may have although the manifest lacks it. That is the protection of the
+// target of a rollback, or of an earlier revision to which the manifest was reverted.
+func (o *oracle) restorable() sets.Set[string] {
+	revision := ptr.Deref(o.app().Status.Revision, steward.RevisionStatus{})
+	all := sets.New[string]()
+	for number, earlier := range o.declared {
+		isTarget := revision.Rollback != nil && revision.Rollback.To == number
+		isRepeated := number < revision.Wanted && reflect.DeepEqual(earlier.spec, o.declared[revision.Wanted].spec)
+		if isTarget || isRepeated {
+			all = all.Union(earlier.protection)
+		}
+	}
+	return all
 }
 
 func isFilter(safeguard string) bool { return strings.HasPrefix(safeguard, "filter") }
