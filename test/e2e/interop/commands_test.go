@@ -180,7 +180,7 @@ END`)
 	It("says why a pod cannot start", func(ctx SpecContext) {
 		image := alice.start("kubectl terdut psql shop --image example.com/Missing:1")
 		Expect(alice.fail(ctx, 1, "kubectl terdut run shop -- rails console")).To(And(
-			ContainSubstring(`"rails": executable file not found`), ContainSubstring(nothingRuns)))
+			ContainSubstring("the command cannot start"), ContainSubstring(`"rails": executable file not found`)))
 		image.end(ctx, 1)
 		Expect(image.text()).To(And(ContainSubstring("cannot be pulled"), ContainSubstring(nothingRuns)))
 
