@@ -2,8 +2,11 @@
 # Run by make interop, with Debian's MariaDB 10.11 and a test entrypoint in place of the image.
 # Written from the Dockerfile and entrypoint of MariaDB/mariadb-docker.
 #
-# A volume backup copies the files of a running server, so only the nightly dump in it is consistent. To restore, rename
-# the "data" key in volume.paths, which starts an empty server. Then load the dump before the next job overwrites it:
+# A volume backup copies the files of a running server, so only the nightly dump in it is consistent. To restore the dump:
+#
+# 1. Set "suspended: true" in the spec, and change the path of "data" in volume.paths to /damaged. Apply the file.
+# 2. Remove "suspended", and add "restored: /var/lib/mysql" to volume.paths. Apply the file, which starts an empty server.
+# 3. Load the dump before the next job overwrites it:
 #
 #   kubectl exec deployment/mariadb -- sh -c 'MYSQL_PWD=$MARIADB_PASSWORD mariadb -h 127.0.0.1 -u app app </dump/app.sql'
 apiVersion: platform.steward.sh/v1alpha1

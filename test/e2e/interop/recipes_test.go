@@ -114,7 +114,11 @@ var _ = Describe("MariaDB", Label("recipes", "mariadb"), Ordered, func() {
 
 	It("gets them back from the dump into an empty server, as the sample says", func(ctx SpecContext) {
 		mariadb.runJob(ctx, "dump")
-		mariadb.replacePods(ctx, func() { mariadb.apply(ctx, "{data: ", "{restored: ") })
+		const data = "data: /var/lib/mysql"
+		mariadb.apply(ctx, "  team: web\n", "  team: web\n  suspended: true\n", data, "data: /damaged")
+		mariadb.await(ctx, "Ready", "Suspended")
+		mariadb.apply(ctx, data, "data: /damaged, restored: /var/lib/mysql")
+		mariadb.await(ctx, "Ready", "Ready")
 		Eventually(ctx, sql).WithArguments("SHOW TABLES").Should(BeEmpty())
 
 		load := submatch(cluster.Read(sample), `kubectl exec deployment/mariadb -- sh -c '(.+)'`)
