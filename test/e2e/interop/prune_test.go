@@ -34,16 +34,16 @@ var _ = Describe("Argo CD with a TerdutServer", Label("gitops"), Ordered, func()
 	keepOnly := func(ctx context.Context, directory, files string) {
 		ops.pushFile(ctx, directory+"/kustomization.yaml", "resources: ["+files+"]\n")
 	}
-	// expectNoTeams redeploys a pruned TerdutServer on its old database and checks that no team is left on the server.
-	expectNoTeams := func(ctx context.Context, application, directory, namespace string) {
+	// expectKeptTeam redeploys a pruned TerdutServer on its old database and checks that the team is still on the server.
+	expectKeptTeam := func(ctx context.Context, application, directory, namespace string) {
 		GinkgoHelper()
 		keepOnly(ctx, directory, "namespace.yaml, database-secret.yaml, terdutserver.yaml")
 		ops.sync(ctx, application, "Healthy")
 		server := serverClient(ctx, namespace)
-		Expect(server.ListTeams(ctx)).To(BeEmpty())
+		Expect(server.ListTeams(ctx)).To(HaveLen(1))
 		Expect(server.ListServiceAccounts(ctx)).To(HaveLen(1), "that of the operator")
 	}
-	retained := ConsistOf("secret/terdut-operator-credentials", "secret/terdut-first-user")
+	const credentials, firstUser = "secret/terdut-operator-credentials", "secret/terdut-first-user"
 
 	BeforeAll(func(ctx SpecContext) {
 		var err error
@@ -86,7 +86,7 @@ var _ = Describe("Argo CD with a TerdutServer", Label("gitops"), Ordered, func()
 		ops.await(ctx, "payments", "Synced", "Healthy")
 	})
 
-	It("prunes a server before its team of another repository, and leaves only the Secrets that open its database", func(ctx SpecContext) {
+	It("prunes a server before its team of another repository, and keeps the team and the Secrets to regain it", func(ctx SpecContext) {
 		keepOnly(ctx, cross+"/platform", "namespace.yaml, payments-namespace.yaml")
 		Expect(ops.argo.Refresh(ctx, "on-call")).To(Succeed())
 		cluster.Kubectl(ctx, `wait terdutserver/terdut -n platform-oncall --timeout=3m --for=jsonpath={.status.conditions[?(@.type=="Degraded")].reason}=TeamsAttached`)
@@ -102,11 +102,12 @@ var _ = Describe("Argo CD with a TerdutServer", Label("gitops"), Ordered, func()
 		ops.sync(ctx, "payments", "Healthy")
 		ops.await(ctx, "on-call", "Synced", "Healthy")
 		Eventually(ctx, objectsIn).WithArguments("payments").Should(ConsistOf("rolebinding.rbac.authorization.k8s.io/on-call"))
-		Eventually(ctx, objectsIn).WithArguments("platform-oncall").Should(retained)
-		expectNoTeams(ctx, "on-call", cross+"/platform", "platform-oncall")
+		Eventually(ctx, objectsIn).WithArguments("platform-oncall").Should(
+			ConsistOf(credentials, firstUser, HavePrefix("secret/terdut-kept-team-")))
+		expectKeptTeam(ctx, "on-call", cross+"/platform", "platform-oncall")
 	})
 
-	It("prunes a server and its team in one sync, with the same result", func(ctx SpecContext) {
+	It("prunes a server and its team in one sync, and keeps the team", func(ctx SpecContext) {
 		pushSample(ctx, single, "single", "/terdutserver.yaml", "single")
 		ops.deploy(ctx, "single", "default", "terdut")
 		ops.sync(ctx, "single", "Healthy")
@@ -114,8 +115,8 @@ var _ = Describe("Argo CD with a TerdutServer", Label("gitops"), Ordered, func()
 
 		keepOnly(ctx, "single", "namespace.yaml")
 		ops.sync(ctx, "single", "Healthy")
-		Eventually(ctx, objectsIn).WithArguments("terdut").Should(retained)
-		expectNoTeams(ctx, "single", "single", "terdut")
+		Eventually(ctx, objectsIn).WithArguments("terdut").Should(ConsistOf(credentials, firstUser))
+		expectKeptTeam(ctx, "single", "single", "terdut")
 	})
 })
 
