@@ -20,26 +20,23 @@ import (
 var runKind = schema.GroupVersionKind{Group: "tekton.dev", Version: "v1", Kind: "PipelineRun"}
 
 // recordBuild copies the results of the App's latest successful Tekton build into its status, so that they remain
-// available after the PipelineRun is deleted. It sets the Build condition if a newer PipelineRun could not be used as a
-// build.
+// available after the PipelineRun is deleted. It sets the Build condition if Tekton is not installed, or if a newer
+// PipelineRun could not be used as a build.
 func (r *Reconciler) recordBuild(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
 	from, known := box.Class.Spec.Build, box.App.Status.SandboxArtifact
 	if from == nil {
 		meta.RemoveStatusCondition(&box.App.Status.Conditions, v1alpha1.ConditionBuild)
 		return nil
 	}
-	objects, err := list(ctx, r.Live, runKind, client.InNamespace(from.Namespace), client.MatchingLabels{v1alpha1.LabelApp: box.App.Name})
+	runs, isInstalled, err := r.readRuns(ctx, from.Namespace, box.App)
 	// Setting the Build condition to Unknown blocks promotions, which might otherwise use an outdated build.
 	if err != nil {
 		return status.Unknown(v1alpha1.ConditionBuild, v1alpha1.ReasonApplyFailed, "%s", status.Shorten(err.Error())).Because(err)
 	}
-	var runs []promotion.Run
-	for _, o := range objects {
-		var run promotion.Run
-		// Skip PipelineRuns that do not have the expected structure.
-		if text, _ := o.MarshalJSON(); json.Unmarshal(text, &run) == nil {
-			runs = append(runs, run)
-		}
+	if !isInstalled {
+		w.RequeueAfter(status.PollInterval)
+		return w.SaveConditions(ctx, status.False(v1alpha1.ConditionBuild, v1alpha1.ReasonDependencyNotInstalled,
+			"the AppClass takes builds from Tekton, which is not installed. Ask the platform team to install it"))
 	}
 	latest, problem := promotion.LatestBuild(runs, from.Pipelines, known)
 	if latest != known {
@@ -52,6 +49,24 @@ func (r *Reconciler) recordBuild(ctx context.Context, w *status.Writer, box sand
 	}
 	// Save the condition immediately, because the review controller reads it before it accepts a promotion request.
 	return w.SaveConditions(ctx, *problem)
+}
+
+// readRuns returns the App's PipelineRuns in a namespace, and makes sure that later ones trigger a reconcile.
+func (r *Reconciler) readRuns(
+	ctx context.Context, namespace string, app *v1alpha1.App,
+) (runs []promotion.Run, isInstalled bool, err error) {
+	if isInstalled, err = r.watches.Ensure(ctx, runKind); !isInstalled {
+		return nil, false, err
+	}
+	objects, err := list(ctx, r.Live, runKind, client.InNamespace(namespace), client.MatchingLabels{v1alpha1.LabelApp: app.Name})
+	for _, o := range objects {
+		var run promotion.Run
+		// Skip PipelineRuns that do not have the expected structure.
+		if text, _ := o.MarshalJSON(); json.Unmarshal(text, &run) == nil {
+			runs = append(runs, run)
+		}
+	}
+	return runs, true, err
 }
 
 // annotate copies the latest build from the App's status to its annotations, where pipelines and policies read it. If

@@ -110,11 +110,8 @@ func builtApp(_ context.Context, run client.Object) []reconcile.Request {
 	return nil
 }
 
-// optionalKindsOf returns the third-party kinds (from Tekton, Argo CD and Cilium) that an AppClass uses.
+// optionalKindsOf returns the kinds from Argo CD and Cilium that are applied for the Apps of an AppClass.
 func optionalKindsOf(class *v1alpha1.AppClass) (used []schema.GroupVersionKind) {
-	if class.Spec.Build != nil {
-		used = append(used, runKind)
-	}
 	if class.Spec.ArgoCD != nil {
 		used = append(used, sandbox.ProjectKind)
 	}
