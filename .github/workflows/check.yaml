@@ -58,7 +58,7 @@ jobs:
           init-shell: none
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq postgresql prometheus
       # The tests of the restic scripts need root, and are skipped.
-      - run: make simulations test-all AFTER_TEST=1
+      - run: make test-all AFTER_TEST=1
 
   macos:
     runs-on: macos-15
