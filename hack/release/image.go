@@ -46,14 +46,12 @@ func reproducibleCompiler(program, architecture, binary string) *exec.Cmd {
 	return build
 }
 
-// testCompiler is the compiler for test images. Its flags differ from those of go test only at the link step, so it
-// reuses the packages that go test has already compiled. It requires gcc, and builds only for the local architecture.
-//
-// The linker prints a warning about statically linking glibc's DNS resolver. The warning is harmless, because Go does
-// not use that resolver in an otherwise empty image.
+// testCompiler is the compiler for test images. Its flags differ from those of make test only at the link step, so it
+// reuses the packages that the tests have already compiled. It builds only for the local architecture.
 func testCompiler(program, _, binary string) *exec.Cmd {
-	const static = "-ldflags=-s -w -linkmode=external -extldflags=-static"
-	return exec.Command("go", "build", "-buildvcs=false", static, "-o", binary, "./"+program)
+	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", binary, "./"+program)
+	build.Env = append(os.Environ(), "CGO_ENABLED=0")
+	return build
 }
 
 // build compiles a program in the source tree at root for each architecture. It returns the multi-platform image and

@@ -122,7 +122,8 @@ install_node() {
 	1.31) ;;
 	*) fail "CNPG_VERSION is $CNPG_VERSION: choose 1.30 or 1.31" ;;
 	esac
-	build_static node "tool ./..." -tags=no_btrfs,no_devmapper,no_zfs,no_aufs
+	# These keep the default compiler flags, so that the build cache shares more than half of their code with the operator.
+	CGO_ENABLED=0 build node node "tool ./..." -tags=no_btrfs,no_devmapper,no_zfs,no_aufs
 }
 
 # install_prometheus builds Prometheus 3 and its promtool, which neither Debian nor conda-forge has. Module v0.316.0 is release 3.16.0.

@@ -46,9 +46,10 @@ func ProgramImage(name, binary string) node.Image {
 func Build(ctx context.Context, pkg string) string {
 	ginkgo.GinkgoHelper()
 	binary := filepath.Join(Dir, filepath.Base(pkg))
-	// Change only linker flags compared with go test, so that the compiled packages in the build cache can be reused.
-	const static = "-ldflags=-s -w -linkmode=external -extldflags=-static"
-	must(Run(exec.CommandContext(ctx, "go", "build", "-buildvcs=false", static, "-o", binary, pkg)))
+	// Change only linker flags compared with make test, so that the compiled packages in the build cache can be reused.
+	build := exec.CommandContext(ctx, "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", binary, pkg)
+	build.Env = append(os.Environ(), "CGO_ENABLED=0")
+	must(Run(build))
 	return binary
 }
 
