@@ -186,7 +186,8 @@ func TestNamespaced(t *testing.T) {
 func TestLostNamespace(t *testing.T) {
 	w := newWorld(t, "lost")
 	w.install("--set=watchNamespaces={" + w.oncall + "}")
-	defer w.run("uninstall")
+	// A deferred uninstall would remove the operator's Role while the operator is still renewing its lease.
+	t.Cleanup(func() { w.run("uninstall") })
 	log, _ := w.startOperator(release, "--watch-namespaces=gone")
 	w.Eventually(log.Contents).Should(ContainSubstring("none of the configured namespaces can be watched"))
 

@@ -120,10 +120,11 @@ func newWorld(t *testing.T, name string) *world {
 	return w
 }
 
-// run runs a helm command on the release.
+// run runs a helm command on the release. It also works during the test's clean-up, when the test's context has ended.
 func (w *world) run(command string, args ...string) string {
 	w.t.Helper()
-	output, err := w.helm.Run(w.t.Context(), append([]string{command, release, "--namespace=" + w.system}, args...)...)
+	ctx := context.WithoutCancel(w.t.Context())
+	output, err := w.helm.Run(ctx, append([]string{command, release, "--namespace=" + w.system}, args...)...)
 	w.Expect(err).NotTo(HaveOccurred())
 	return output
 }
