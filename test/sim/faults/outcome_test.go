@@ -115,6 +115,12 @@ func (f *fault) excuses(r *run, category, line string) bool {
 		// If the operator cannot create its service account, it uses a user's key until the next rotation.
 		return category == "final state" && operatorAccountPattern.MatchString(line)
 	}
+	if f.name == "422" && strings.Contains(f.request, wire.Fill(wire.CreateIntegration, "{id}")+" #") {
+		// The operator retries a rejected request at the next resync. If the user withdraws the change before then, no
+		// integration is replaced, so the status lists none as revoked.
+		return r.counts[wire.Fill(wire.DeleteIntegration, "{id}")] == 0 &&
+			strings.HasPrefix(line, "missing: ") && strings.Contains(line, " status revoked ")
+	}
 	if f.name == "409" && strings.Contains(f.request, wire.Fill(wire.RenameTeam, "{id}")+" #") {
 		// After this conflict, the operator deletes the team that it has just created, and creates another. The second
 		// team has a different ID. That ID is part of the name of its service account, so the name may differ from the
