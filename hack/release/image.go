@@ -46,8 +46,8 @@ func reproducibleCompiler(program, architecture, binary string) *exec.Cmd {
 	return build
 }
 
-// testCompiler is the compiler for test images. Its flags differ from those of make test only at the link step, so it
-// reuses the packages that the tests have already compiled. It builds only for the local architecture.
+// testCompiler builds the program for a test image, for the local architecture only. It compiles with the same settings
+// as make test, so Go reuses the packages in the build cache and only has to link them.
 func testCompiler(program, _, binary string) *exec.Cmd {
 	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", binary, "./"+program)
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
