@@ -518,6 +518,13 @@
   new: 'true'
   faults:
     - 'cache-failover/old-cache @ K8S patch PersistentVolumeClaim platform/data-rfr-shop-cache-0 #1'
+- name: cancelled-rollback-serves-again
+  what: The target of a cancelled rollback is recorded as the last one that served, because a stale cache shows the rollback.
+  file: controllers/steward/parts/history/act.go
+  old: 'if record.ServesAgain {'
+  new: 'if false {'
+  faults:
+    - 'rollback-brings-the-login-back/old-cache @ K8S patch ControllerRevision platform/shop.2 #1'
 - name: quota-failure-stays
   what: Without an AppClass, a failure to apply the quota stays in the status after a successful retry.
   file: controllers/tend/app/suspend.go

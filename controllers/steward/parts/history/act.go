@@ -47,7 +47,7 @@ func Write(
 		if record := &records[i]; record.Content != nil {
 			err = createRecord(ctx, reader, w, batch, app, snap, record)
 		} else {
-			err = patchRecord(ctx, w, app, snap.Children[rollout.RecordRef(app, record.Number)], record.Annotations())
+			err = updateRecord(ctx, w, app, snap, record)
 		}
 		switch {
 		case err != nil && records[i].Overtaken && !apierrors.IsForbidden(err):
@@ -103,6 +103,17 @@ func createRecord(
 		return nil
 	}
 	return cmp.Or(readErr, err)
+}
+
+// updateRecord stores the facts of a record in its existing ControllerRevision.
+func updateRecord(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, record *Record) error {
+	if record.ServesAgain {
+		// The cache may predate a rollback or its cancellation. The next rollback would then select the wrong revision.
+		if err := w.CheckFresh(ctx); err != nil {
+			return err
+		}
+	}
+	return patchRecord(ctx, w, app, snap.Children[rollout.RecordRef(app, record.Number)], record.Annotations())
 }
 
 // adoptRecords adds the Application's owner reference to ControllerRevisions that lack it because they were restored

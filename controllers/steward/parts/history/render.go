@@ -31,6 +31,9 @@ type Record struct {
 	// Overtaken is true if the record stores the result of a migration that finished after the spec had moved on to a
 	// newer revision. The current reconcile deletes or replaces that migration's Job.
 	Overtaken bool
+	// ServesAgain is true if the record makes a revision that was replaced the serving one again, as a rollback or its
+	// cancellation does.
+	ServesAgain bool
 }
 
 // Pending returns the ControllerRevisions that are missing, or whose annotations are out of date.
@@ -264,6 +267,7 @@ func markRolledOut(app *v1alpha1.Application, snap *live.Snapshot, choice *rollo
 
 // markServed marks the record as the most recent revision that had all its pods ready, and clears an earlier failure.
 func markServed(snap *live.Snapshot, record *Record) {
+	record.ServesAgain = record.HasServed()
 	record.Turn = snap.Revisions.History.LastServed().Turn + 1
 	record.Failed = false
 	record.RolledOut = false
