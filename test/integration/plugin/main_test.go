@@ -8,6 +8,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -36,6 +37,11 @@ func TestMain(m *testing.M) {
 }
 
 func setUp(e *testenv.Env) error {
+	// Each command sends many requests at once. With more tests in parallel, a busy API server rejects requests until a
+	// command times out.
+	if err := flag.Set("test.parallel", "8"); err != nil {
+		return err
+	}
 	// Use the control plane's temporary directory, which is removed when the tests end.
 	env, bin = e, filepath.Dir(e.Plane.AdminKubeconfig())
 	ctx := context.Background()
