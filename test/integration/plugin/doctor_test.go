@@ -3,11 +3,11 @@
 package plugin_test
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -131,19 +131,22 @@ func application(namespace, name, spec string) string {
 
 type finding struct{ Resource, Problem, Command string }
 
-// metricsAPI is locked by a test that needs the cluster's metrics API, and by [TestDoctor] while it has deleted that API.
-var metricsAPI sync.Mutex
-
 // TestDoctor expects no findings for a healthy installation. It then introduces mistakes and expects a finding with a
 // working command for each of them.
+//
+// It runs alone and deletes its objects, because commands in other tests would find its operator Deployment, its
+// monitoring stack and its missing metrics API.
 func TestDoctor(t *testing.T) {
-	x := env.Install(t, refserver.Options{})
+	x := env.Alone(t, refserver.Options{})
+	x.Create(testenv.NewSecret(x.Platform, testenv.DatabaseSecret, "password", "opens nothing"), x.Server)
 	x.CreateTeamResources()
 	outside := x.Namespace("outside", nil)
 	written := func(text string) string { return strings.ReplaceAll(text, "OUTSIDE", outside) }
 	x.Create(testenv.NewBackupStore(x.Tenant))
 	for _, manifest := range healthy {
-		x.Create(parse(x, written(manifest)))
+		o := parse(x, written(manifest))
+		x.Create(o)
+		deleteAfterTest(t, x, o)
 	}
 	kubectl(t, `patch -n %s prometheus/all alertmanager/all --subresource=status --type=merge -p '{"status":{"availableReplicas":1}}'`, x.Platform)
 	x.Eventually(func() string { return x.Field(parse(x, healthy[4]), "{.status.availableReplicas}") }).Should(Equal("1"))
@@ -153,7 +156,7 @@ func TestDoctor(t *testing.T) {
 		x.Expect(terdut(t, nil, 0, "doctor -n %s", namespace)).To(HavePrefix("0 findings"))
 	}
 	x.Eventually(func() int { _, _, code := shell(t, "kubectl terdut status app/fine"); return code }).WithPolling(2 * time.Second).Should(BeZero())
-	// The output also includes the resources of tests that run in parallel.
+	// The output also includes the resources that earlier tests have left.
 	everywhere, _, _ := shell(t, "kubectl terdut doctor -A")
 	x.Expect(everywhere).To(MatchRegexp(`(?m)^onCall +an Alertmanager +yes `))
 	x.Expect(everywhere).NotTo(ContainSubstring("App fine"))
@@ -174,11 +177,7 @@ func TestDoctor(t *testing.T) {
 	}).WithPolling(2*time.Second).Should(
 		ContainSubstring("advice: Application %s/warned: spec.database.antiAffinity has no effect", x.Tenant), "a warning is no finding")
 
-	metricsAPI.Lock()
-	t.Cleanup(func() {
-		defer metricsAPI.Unlock()
-		x.Expect(env.InstallCRDs("metrics.k8s.io_*")).To(Succeed())
-	})
+	t.Cleanup(func() { x.Expect(env.InstallCRDs("metrics.k8s.io_*")).To(Succeed()) })
 	for _, m := range mistakes {
 		for manifest := range strings.SplitSeq(written(m.manifest), "\n---\n") {
 			plant(t, x, manifest)
@@ -215,7 +214,8 @@ func TestDoctor(t *testing.T) {
 	x.Eventually(missing).WithPolling(2 * time.Second).Should(ContainElements(mended))
 }
 
-// plant creates or patches the object in a manifest, or deletes it if the manifest has `spec: null`.
+// plant creates or patches the object in a manifest, or deletes it if the manifest has `spec: null`. A created
+// object is deleted when the test ends.
 func plant(t *testing.T, x *testenv.Install, manifest string) {
 	t.Helper()
 	o := parse(x, manifest)
@@ -227,6 +227,11 @@ func plant(t *testing.T, x *testenv.Install, manifest string) {
 	}
 	if err = env.Admin.Patch(t.Context(), o.DeepCopy(), client.RawPatch(types.MergePatchType, patch)); apierrors.IsNotFound(err) {
 		err = env.Admin.Create(t.Context(), o)
+		deleteAfterTest(t, x, o)
 	}
 	x.Expect(err).NotTo(HaveOccurred(), manifest)
+}
+
+func deleteAfterTest(t *testing.T, x *testenv.Install, o client.Object) {
+	t.Cleanup(func() { x.Expect(client.IgnoreNotFound(env.Admin.Delete(context.Background(), o))).To(Succeed()) })
 }

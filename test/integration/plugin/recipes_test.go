@@ -132,8 +132,6 @@ func TestRecipesForServingPods(t *testing.T) {
 	w.deployShop(fmt.Sprintf(spec, ""))
 
 	t.Log("a request for a container gets as far as the missing kubelet")
-	metricsAPI.Lock()
-	defer metricsAPI.Unlock()
 	w.Create(objects.New("metrics.k8s.io/v1beta1", "PodMetrics", w.Tenant, "shop"))
 	for line := range strings.Lines(strings.Repeat(w.recipe("day-two.md", "Inspect a serving pod", "kubectl exec"), 2)) {
 		want := Succeed()
